@@ -39,5 +39,5 @@ export default defineConfig({
     rolldownOptions: { onLog: (level, log, handle) => log.code !== 'MODULE_LEVEL_DIRECTIVE' && handle(level, log) },
   },
   plugins: [provideCatalogues(), compressAssets(), listLicenses()],
-  test: { include: ['src/**/*.test.ts'] },
+  test: { include: ['src/**/*.test.ts', 'tests/races/*.test.ts'] },
 });

@@ -212,6 +212,9 @@ test('a link shows an outage, and its removal warns about remaining copies', asy
   await page.getByText('对端不可达').waitFor();
   await page.getByText('1 个实例副本未得到确认').waitFor();
   await screenshot(page, 'link-unreachable-zh');
+  const service = await open('services/detail?serviceName=orders');
+  await service.getByText('Unconfirmed, because the link has lost contact with old.').waitFor();
+  expect(await service.locator('.instance .ant-badge-status-success').count()).toBe(0);
   await button(page, '移除').click();
   await dialog(page).getByText('同步任务没有最新数据').waitFor();
   await answer(page, '移除');

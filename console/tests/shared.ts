@@ -31,6 +31,24 @@ export async function data<T>(method: string, path: string, form: Form, headers:
   return (JSON.parse(text) as { data: T }).data;
 }
 
+async function post<T>(method: string, path: string, query: Form, body: string | FormData, token: string) {
+  const type = typeof body === 'string' ? { 'Content-Type': 'application/json' } : {};
+  const headers = { Authorization: `Bearer ${token}`, ...type };
+  const response = await fetch(`${url}${path}?${new URLSearchParams(query).toString()}`, { method, headers, body });
+  const text = await response.text();
+  expect(text).toContain('"code":0');
+  return (JSON.parse(text) as { data: T }).data;
+}
+
+export const sendJson = <T>(method: string, path: string, query: Form, json: object, token = adminToken) =>
+  post<T>(method, path, query, JSON.stringify(json), token);
+
+export function upload(path: string, query: Form, zip: Buffer) {
+  const body = new FormData();
+  body.set('file', new Blob([new Uint8Array(zip)]), 'file.zip');
+  return post('POST', path, query, body, adminToken);
+}
+
 export async function tokenOf(username: string, password: string): Promise<string> {
   const body = new URLSearchParams({ username, password });
   const response = await fetch(`${url}v3/auth/user/login`, { method: 'POST', body });

@@ -1,30 +1,12 @@
-import { crc32 } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { findBarriers, screenshot } from './browser';
 import { answer, button, call, createNamespace, dialog, errorAt, WAIT, withBrowser } from './shared';
+import { zipOf } from './zip';
 
 const open = withBrowser();
 
 const namespaceId = 'skills';
 const MARKUP = '<img src=x onerror=alert(1)>';
-
-/** Returns a ZIP file without compression. */
-function zipOf(files: Record<string, string>): Buffer {
-  const words = (...values: number[]) => Buffer.from(new Uint32Array(values).buffer);
-  const local: Buffer[] = [];
-  const central: Buffer[] = [];
-  for (const [path, text] of Object.entries(files)) {
-    const [name, content] = [Buffer.from(path), Buffer.from(text)];
-    const head = Buffer.concat([Buffer.alloc(10), words(crc32(content), content.length, content.length, name.length)]);
-    const offset = Buffer.concat(local).length;
-    local.push(words(0x04034b50), head, name, content);
-    central.push(words(0x02014b50), Buffer.alloc(2), head, Buffer.alloc(10), words(offset), name);
-  }
-  const [entries, directory] = [Buffer.concat(local), Buffer.concat(central)];
-  const counts = Object.keys(files).length * 0x10001;
-  const end = words(0x06054b50, 0, counts, directory.length, entries.length);
-  return Buffer.concat([entries, directory, end, Buffer.alloc(2)]);
-}
 
 test('uploads a skill, shows its files as text, and publishes it', async () => {
   await createNamespace(namespaceId);

@@ -1,6 +1,6 @@
 import { list, members, text, type Kind, type Members } from './ai';
 import { parseExact } from './exactJson';
-import { call, send } from './http';
+import { call, DIGEST_HEADER, send } from './http';
 import type { Form } from './requests';
 
 const MCP = '/v3/console/ai/mcp';
@@ -16,15 +16,18 @@ export interface Key {
 export type ServerForm = Form<'POST', typeof MCP>;
 export type AgentForm = Form<'POST', typeof A2A>;
 
-/** A stored version. Nodes of Pharos 0.5.0 send no digest. */
+/** A stored version. */
 export interface Stored {
   document: Members;
   digest: string | undefined;
+  /** The digest of all versions, which a deletion expects. */
+  wholeDigest: string | undefined;
 }
 
 const exactData = async (response: Response): Promise<Stored> => ({
   document: members(members(parseExact(await response.text()))['data']),
-  digest: response.headers.get('Pharos-Digest') ?? undefined,
+  digest: response.headers.get(DIGEST_HEADER) ?? undefined,
+  wholeDigest: response.headers.get(`${DIGEST_HEADER}-All`) ?? undefined,
 });
 
 /** Reads all fields of a version. */
@@ -60,7 +63,11 @@ export const putVersion = (
     : call('PUT', MCP, { form: { ...form, mcpId: id, latest: makeLatest, expectedDigest } });
 
 /** Deletes one version, or all versions if `version` is absent. */
-export const deleteVersions = ({ kind, namespaceId, id }: Key, version?: string): Promise<unknown> =>
+export const deleteVersions = (
+  { kind, namespaceId, id }: Key,
+  { wholeDigest }: Stored,
+  version?: string,
+): Promise<unknown> =>
   kind === 'mcp'
-    ? call('DELETE', MCP, { query: { namespaceId, mcpId: id, version } })
-    : call('DELETE', A2A, { query: { namespaceId, agentName: id, version } });
+    ? call('DELETE', MCP, { query: { namespaceId, mcpId: id, version, expectedDigest: wholeDigest } })
+    : call('DELETE', A2A, { query: { namespaceId, agentName: id, version, expectedDigest: wholeDigest } });

@@ -4,6 +4,7 @@ import { archiveOf, ARCHIVE_SILENCE_MILLIS } from './configs';
 import { call } from './http';
 import type { Form, Schema } from './requests';
 import type { Page } from './types';
+import type { Subject } from './versions';
 
 const SKILLS = '/v3/console/ai/skills';
 const PROMPTS = '/v3/console/ai/prompt';
@@ -14,12 +15,15 @@ export interface AssetKey {
   kind: AssetKind;
   namespaceId: string;
   name: string;
+  /** For a write: the digest of the version on which it is based. */
+  expectedDigest?: string | undefined;
 }
 
 export type AssetVersion = Omit<Schema<'AssetVersion'>, 'files'>;
 
 /** A skill or a prompt with its versions, highest number first. */
 export interface Asset {
+  digest: string;
   description: string;
   labels: Record<string, string>;
   versions: AssetVersion[];
@@ -29,8 +33,8 @@ export interface Asset {
 
 export type PromptDetail = Schema<'PromptDetail'>;
 
-const skill = ({ namespaceId, name }: AssetKey) => ({ namespaceId, skillName: name });
-const prompt = ({ namespaceId, name }: AssetKey) => ({ namespaceId, promptKey: name });
+const skill = ({ namespaceId, name, expectedDigest }: AssetKey) => ({ namespaceId, skillName: name, expectedDigest });
+const prompt = ({ namespaceId, name, expectedDigest }: AssetKey) => ({ namespaceId, promptKey: name, expectedDigest });
 
 export async function listAssets(kind: AssetKind, { name, ...rest }: Filter): Promise<Page<Row>> {
   const page: Page<Schema<'SkillSummary'> | Schema<'PromptSummary'>> = await (kind === 'skills'
@@ -65,6 +69,23 @@ export async function readAsset(key: AssetKey): Promise<Asset> {
   }));
   return { ...meta, versions };
 }
+
+export const assetSubject = (key: AssetKey): Subject<Asset> => ({
+  read: () => readAsset(key),
+  describe: ({ description, labels, versions, switches }) => ({
+    description,
+    scope: switches?.scope,
+    enable: switches?.enable,
+    labels,
+    versions: versions.map(({ version, status, author, commitMsg, updateTime }) => ({
+      version,
+      status,
+      author,
+      commitMsg,
+      changed: new Date(updateTime),
+    })),
+  }),
+});
 
 export const readSkillFiles = (key: AssetKey, version: string): Promise<Schema<'SkillContent'>> =>
   call('GET', `${SKILLS}/version`, { query: { ...skill(key), version } });

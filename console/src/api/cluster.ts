@@ -1,6 +1,7 @@
-import { ApiError, call, callBare } from './http';
+import { ApiError, call, callBare, readVersioned } from './http';
 import type { Form } from './requests';
 import type { ClusterStatus, Namespace, ServerState } from './types';
+import type { Subject } from './versions';
 
 /** Outside the trusted networks, a node tells its state only after the login. */
 const BEFORE_LOGIN: ServerState = {
@@ -30,14 +31,28 @@ const NAMESPACE = '/v3/console/core/namespace';
 
 export const listNamespaces = (): Promise<Namespace[]> => call('GET', `${NAMESPACE}/list`);
 
-export type NamespaceText = Omit<Form<'PUT', typeof NAMESPACE>, 'namespaceId'>;
+export type NamespaceText = Omit<Form<'PUT', typeof NAMESPACE>, 'namespaceId' | 'expectedDigest'>;
 
 /** An empty id makes the server choose one. */
 export const createNamespace = (customNamespaceId: string, text: NamespaceText): Promise<boolean> =>
   call('POST', NAMESPACE, { form: { customNamespaceId, ...text } });
 
-export const updateNamespace = (namespaceId: string, text: NamespaceText): Promise<boolean> =>
-  call('PUT', NAMESPACE, { form: { namespaceId, ...text } });
+export type SeenNamespace = Namespace & { digest: string | undefined };
 
-export const removeNamespace = (namespaceId: string): Promise<boolean> =>
-  call('DELETE', NAMESPACE, { query: { namespaceId } });
+export const readNamespace = (namespaceId: string): Promise<SeenNamespace> =>
+  readVersioned<Namespace, typeof NAMESPACE>(NAMESPACE, { namespaceId });
+
+export const namespaceSubject = (namespaceId: string): Subject<SeenNamespace> => ({
+  read: () => readNamespace(namespaceId),
+  describe: ({ namespaceShowName, namespaceDesc, configCount }) => ({
+    name: namespaceShowName,
+    desc: namespaceDesc,
+    configCount,
+  }),
+});
+
+export const updateNamespace = ({ namespace, digest }: SeenNamespace, text: NamespaceText): Promise<boolean> =>
+  call('PUT', NAMESPACE, { form: { namespaceId: namespace, ...text, expectedDigest: digest } });
+
+export const removeNamespace = ({ namespace, digest }: SeenNamespace): Promise<boolean> =>
+  call('DELETE', NAMESPACE, { query: { namespaceId: namespace, expectedDigest: digest } });

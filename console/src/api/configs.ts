@@ -1,9 +1,7 @@
-import type { Translate } from '../i18n';
 import { readEvents } from './events';
 import { ApiError, call, send, unwrap, type Result } from './http';
-import type { Headers, Query, Schema, With } from './requests';
+import type { Form, Query, Schema, With } from './requests';
 import type {
-  ConfigDetail,
   ConfigFields,
   ConfigKey,
   ConfigSummary,
@@ -15,8 +13,10 @@ import type {
   ImportPreview,
   ImportResult,
   Page,
+  StoredConfig,
   Version,
 } from './types';
+import type { Subject } from './versions';
 
 const BASE = '/v3/console/cs';
 const OPS = '/v3/console/ops/config';
@@ -39,51 +39,57 @@ export const listGrayOnly = (namespaceId: string, pageSize: number): Promise<Pag
 export const listDeleted = (filter: ConfigFilter): Promise<Page<DeletedConfig>> =>
   call('GET', `${OPS}/deleted`, { query: filter });
 
-/** Returns null when there is none. */
-export const readConfig = (key: ConfigKey): Promise<ConfigDetail | null> =>
-  call('GET', `${BASE}/config`, { query: key });
-
-interface Origin {
-  /** The md5 of the content to replace, or null for none: another one there makes it fail. */
-  replaces?: string | null | undefined;
-  /** History row that the fields come from. */
-  row?: string | undefined;
+export async function readStored({ namespaceId, groupName, dataId }: ConfigKey): Promise<StoredConfig> {
+  const { main, ...rest } = await call('GET', OPS, { query: { namespaceId, groupName, dataId } });
+  return { ...rest, current: main ?? null };
 }
 
-/** Publishes to all clients. An omitted field keeps its value, unless `row` supplies it. */
-export function publish(key: ConfigKey, fields: Partial<ConfigFields>, { replaces, row }: Origin): Promise<boolean> {
-  const headers: Headers<'PATCH', typeof OPS> = {};
-  if (replaces === null) headers['If-None-Match'] = '*';
-  else if (replaces !== undefined) headers['If-Match'] = replaces;
-  return call('PATCH', OPS, { form: { ...key, ...fields, row }, headers });
-}
+export const configSubject = (key: ConfigKey): Subject<StoredConfig> => ({
+  names: key,
+  read: () => readStored(key),
+  describe: ({ current, grays }) => ({
+    ...(current && { type: current.type, desc: current.desc, appName: current.appName, tags: current.configTags }),
+    content: current?.content ?? null,
+    ...Object.fromEntries(grays.map((one) => [`gray ${one.rule}`, one.content])),
+  }),
+});
 
-/** Publishes a content to the clients with a tag. */
-export const releaseToTag = (key: ConfigKey, tag: string, content: string): Promise<boolean> =>
-  call('POST', `${BASE}/config`, { form: { ...key, content, tag } });
+/** The version of a configuration on which a write is based. */
+export type Base = ConfigKey & { expectedDigest: string };
 
-/** Starts the gray release by address; without a content, gives the one that it has to other clients. */
-export const releaseGray = (key: ConfigKey, { addresses, percent }: GrayClients, content?: string): Promise<boolean> =>
-  call('PUT', `${OPS}/gray`, {
-    form: { ...key, addresses: addresses.join(','), percent, content },
-  });
+export const baseOf = (key: ConfigKey, { digest }: { digest: string }): Base => ({ ...key, expectedDigest: digest });
 
 /**
- * Is refused if the gray release has another content by now. `force` lets it undo a publication to
- * all that came after its start.
+ * Publishes to all clients. An omitted field keeps its value, unless `row` supplies it.
+ *
+ * @param row the history row that the fields come from
  */
-export const promoteGray = (key: ConfigKey, { name, md5 }: GrayRelease, force: boolean): Promise<boolean> =>
-  call('POST', `${OPS}/gray/promote`, { form: { ...key, name, md5, force } });
+export const publish = (base: Base, fields: Partial<ConfigFields>, row?: string): Promise<boolean> =>
+  call('PATCH', OPS, { form: { ...base, ...fields, row } });
 
-export const removeConfig = (key: ConfigKey): Promise<boolean> => call('DELETE', `${BASE}/config`, { query: key });
+/** Publishes a content to the clients with a tag. */
+export const releaseToTag = (base: Base, tag: string, content: string): Promise<boolean> =>
+  call('POST', `${BASE}/config`, { form: { ...base, content, tag } });
 
-export const removeConfigs = (ids: string[]): Promise<boolean> =>
-  call('DELETE', `${BASE}/config/batchDelete`, { query: { ids: ids.join(',') } });
+/** Starts the gray release by address; without a content, gives the one that it has to other clients. */
+export const releaseGray = (base: Base, { addresses, percent }: GrayClients, content?: string): Promise<boolean> =>
+  call('PUT', `${OPS}/gray`, {
+    form: { ...base, addresses: addresses.join(','), percent, content },
+  });
+
+/** `force` lets the promotion undo a publication to all that came after the start of the gray release. */
+export const promoteGray = (base: Base, { name }: GrayRelease, force: boolean): Promise<boolean> =>
+  call('POST', `${OPS}/gray/promote`, { form: { ...base, name, force } });
+
+export const removeConfigs = (configs: { id: string; digest: string }[]): Promise<boolean> =>
+  call('POST', `${OPS}/remove`, {
+    form: { ids: configs.map((one) => one.id).join(), expectedDigest: configs.map((one) => one.digest).join() },
+  });
 
 export const listGrayReleases = (key: ConfigKey): Promise<GrayRelease[]> => call('GET', `${OPS}/gray`, { query: key });
 
-export const endGrayRelease = (key: ConfigKey, { name }: GrayRelease): Promise<boolean> =>
-  call('DELETE', `${OPS}/gray`, { query: { ...key, name } });
+export const endGrayRelease = (base: Base, { name }: GrayRelease): Promise<boolean> =>
+  call('DELETE', `${OPS}/gray`, { query: { ...base, name } });
 
 /** `grayCount` of all listeners receive a gray release. */
 export const listListeningClients = (
@@ -119,7 +125,7 @@ export interface Run {
   onProgress: (written: number, total: number) => void;
 }
 
-/** Reads the answer of an import or a copy; one that stored nothing may still name the reasons. */
+/** Reads the answer of an import or a clone. A refusal may still name the reasons for single files. */
 function resultOf(status: number, text: string): ImportResult {
   const { data } = JSON.parse(text) as { data?: Partial<ImportResult> | null };
   const hasReasons = data?.unrecognizedData !== undefined || data?.ignoredData !== undefined;
@@ -132,6 +138,11 @@ export function archiveOf(file: File): FormData {
   return body;
 }
 
+async function previewOf(response: Response): Promise<ImportPreview> {
+  const { code, message, data } = (await response.json()) as Result<ImportPreview>;
+  return code === 0 ? data : { ...data, refusal: message ?? '' };
+}
+
 /** Returns what the import of a file would do, and changes nothing. */
 export function previewImport(
   file: File,
@@ -141,20 +152,15 @@ export function previewImport(
 ): Promise<ImportPreview> {
   const query = { namespaceId, policy };
   const options = { query, body: archiveOf(file), signal, silenceMillis: ARCHIVE_SILENCE_MILLIS };
-  return send('POST', `${OPS}/import/preview`, options, async (response) => {
-    const { code, message, data } = (await response.json()) as Result<Schema<'ImportPreview'>>;
-    return code === 0 ? data : { ...data, refusal: message ?? '' };
-  });
+  return send('POST', `${OPS}/import/preview`, options, previewOf);
 }
 
 /** Imports a file. The server stops where it is when the signal aborts. */
 export function importConfigs(
   file: File,
-  namespaceId: string,
-  policy: ImportPolicy,
+  query: Query<'POST', `${typeof OPS}/import`>,
   { signal, onProgress }: Run,
 ): Promise<ImportResult> {
-  const query = { namespaceId, policy };
   const options = { query, body: archiveOf(file), signal, silenceMillis: ARCHIVE_SILENCE_MILLIS };
   return send('POST', `${OPS}/import`, options, async (response, onPiece) => {
     let result: string | undefined;
@@ -169,49 +175,12 @@ export function importConfigs(
   });
 }
 
-/** How many configurations are copied at a time. */
-const COPIED = 50;
+export type Cloning = Form<'POST', `${typeof OPS}/clone`>;
 
-/** Copies configurations, some at a time. Stops at the first that exists if the policy says so. */
-export async function cloneConfigs(
-  targetNamespaceId: string,
-  policy: ImportPolicy,
-  configs: ConfigSummary[],
-  { signal, onProgress }: Run,
-  t: Translate,
-): Promise<ImportResult> {
-  const all = {
-    succCount: 0,
-    failData: [] as Schema<'NotStored'>[],
-    skipData: [] as Schema<'NotStored'>[],
-    unrecognizedData: [] as Schema<'FileRemark'>[],
-    grayData: [] as Schema<'NotStored'>[],
-  };
-  for (let done = 0; done < configs.length; done += COPIED) {
-    onProgress(done, configs.length);
-    signal.throwIfAborted();
-    if (policy === 'ABORT' && all.failData.length > 0) {
-      const reason = t('cloning stopped before it reached this configuration');
-      const left = configs
-        .slice(done)
-        .map(({ dataId, groupName }) => ({ dataId, group: groupName, reason, reasonZh: reason }));
-      all.skipData.push(...left);
-      break;
-    }
-    const options = {
-      query: { targetNamespaceId, policy },
-      json: configs
-        .slice(done, done + COPIED)
-        .map(({ id, dataId, groupName }) => ({ cfgId: id, dataId, group: groupName })),
-    };
-    const result = await send('POST', `${BASE}/config/clone`, options, async (response) =>
-      resultOf(response.status, await response.text()),
-    );
-    all.succCount += result.succCount;
-    all.unrecognizedData.push(...(result.unrecognizedData ?? []));
-    for (const list of ['failData', 'skipData', 'grayData'] as const) {
-      all[list].push(...(result[list] ?? []));
-    }
-  }
-  return all;
-}
+export const previewClone = (form: Cloning, signal: AbortSignal): Promise<ImportPreview> =>
+  send('POST', `${OPS}/clone/preview`, { form, signal }, previewOf);
+
+export const cloneConfigs = (form: Cloning): Promise<ImportResult> =>
+  send('POST', `${OPS}/clone`, { form, silenceMillis: ARCHIVE_SILENCE_MILLIS }, async (response) =>
+    resultOf(response.status, await response.text()),
+  );

@@ -34,6 +34,9 @@ export class SilenceError extends ApiError {
 
 const SILENCE_MAX_MILLIS = 30_000;
 
+/** The response header with which Nacos' routes send a digest. */
+export const DIGEST_HEADER = 'Pharos-Digest';
+
 type Parameters = Record<string, string | number | boolean | undefined>;
 
 interface Options<Q, F, J, H> {
@@ -179,6 +182,13 @@ export function call<M extends Method, P extends Path<M>>(
 ): Promise<unknown> {
   return send(method, path, options, async (response) => unwrap(response.status, await response.text()));
 }
+
+/** Reads one of Nacos' routes, and adds the digest that comes in a header. */
+export const readVersioned = <T, P extends Path<'GET'>>(path: P, query: Query<'GET', P>) =>
+  send('GET', path, { query }, async (response) => ({
+    ...(unwrap(response.status, await response.text()) as T),
+    digest: response.headers.get(DIGEST_HEADER) ?? undefined,
+  }));
 
 /** Sends a request whose answer has no envelope. */
 export const callBare = <T, M extends Method, P extends Path<M>>(

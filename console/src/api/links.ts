@@ -42,12 +42,12 @@ export const previewLink = (form: LinkValues): Promise<Preview> =>
 
 export const addLink = (form: LinkValues): Promise<boolean> => call('POST', PATH, { form, silenceMillis });
 
-export const changeLink = (form: LinkValues, force: boolean): Promise<boolean> =>
-  call('PUT', PATH, { form: { ...form, force }, silenceMillis });
+export const changeLink = ({ digest }: LinkOptions, form: LinkValues, force: boolean): Promise<boolean> =>
+  call('PUT', PATH, { form: { ...form, force, expectedDigest: digest }, silenceMillis });
 
 /** `clean` is false if copies may remain on the other side. */
-export const removeLink = (name: string): Promise<Schema<'LinkRemoval'>> =>
-  call('DELETE', PATH, { query: { name }, silenceMillis });
+export const removeLink = ({ name, digest }: LinkOptions): Promise<Schema<'LinkRemoval'>> =>
+  call('DELETE', PATH, { query: { name, expectedDigest: digest }, silenceMillis });
 
 /** Returns the configurations that the link will overwrite. The item `*` selects all of them. */
 export const overwrite = (name: string, items: string[]): Promise<Schema<'LinkOverwrite'>> =>

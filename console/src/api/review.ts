@@ -1,7 +1,9 @@
+import { isSecret } from '../app/secrets';
 import { ARCHIVE_SILENCE_MILLIS, archiveOf, type ImportPolicy } from './configs';
 import { call } from './http';
 import type { Form, Query, Schema } from './requests';
 import type { ConfigKey, GrayClients } from './types';
+import { NO_DIGEST, type Subject } from './versions';
 
 const REQUEST = '/v3/console/ops/request';
 
@@ -47,6 +49,19 @@ export async function countPending(): Promise<number> {
 
 export const readRequest = (id: number): Promise<ChangeRequest> => call('GET', REQUEST, { query: { id } });
 
+export const requestSubject = ({ id }: RequestSummary): Subject<ChangeRequest> => ({
+  read: () => readRequest(id),
+  describe: ({ status, revision, note, gray, changes }) => ({
+    status,
+    revision,
+    note,
+    gray,
+    ...Object.fromEntries(
+      changes.map((one) => [`${one.groupName}/${one.dataId}`, isSecret(one) ? '***' : (one.after?.content ?? null)]),
+    ),
+  }),
+});
+
 /** Returns null if it was to be published at once, and nothing differed. */
 export const createRequest = (
   query: Query<'POST', typeof REQUEST>,
@@ -56,7 +71,13 @@ export const createRequest = (
 
 export const importAsRequest = (
   file: File,
-  query: { namespaceId: string; policy: ImportPolicy; note: string; force: boolean },
+  query: {
+    namespaceId: string;
+    policy: ImportPolicy;
+    note: string;
+    force: boolean;
+    expectedDigest: string | undefined;
+  },
 ): Promise<Schema<'ImportedRequest'>> =>
   call('POST', `${REQUEST}/import`, {
     query,
@@ -65,10 +86,10 @@ export const importAsRequest = (
   });
 
 export const reviseRequest = (
-  id: number,
+  { id, digest }: RequestSummary,
   json: { note?: string; changes: Edit[] },
   force = false,
-): Promise<RequestSummary> => call('PUT', REQUEST, { query: { id, force }, json });
+): Promise<RequestSummary> => call('PUT', REQUEST, { query: { id, force, expectedDigest: digest }, json });
 
 export const comment = (id: number, text: string, place: string): Promise<RequestSummary> =>
   call('POST', `${REQUEST}/comment`, { form: { id, text, place } });
@@ -76,11 +97,11 @@ export const comment = (id: number, text: string, place: string): Promise<Reques
 export const approve = ({ id, revision }: RequestSummary, text: string): Promise<RequestSummary> =>
   call('POST', `${REQUEST}/approve`, { form: { id, revision, text } });
 
-export const reject = ({ id }: RequestSummary, text: string): Promise<RequestSummary> =>
-  call('POST', `${REQUEST}/reject`, { form: { id, text } });
+export const reject = ({ id, digest }: RequestSummary, text: string): Promise<RequestSummary> =>
+  call('POST', `${REQUEST}/reject`, { form: { id, text, expectedDigest: digest } });
 
-export const withdraw = ({ id }: RequestSummary): Promise<RequestSummary> =>
-  call('POST', `${REQUEST}/withdraw`, { form: { id } });
+export const withdraw = ({ id, digest }: RequestSummary): Promise<RequestSummary> =>
+  call('POST', `${REQUEST}/withdraw`, { form: { id, expectedDigest: digest } });
 
 export const publishRequest = ({ id, revision }: RequestSummary): Promise<RequestSummary> =>
   call('POST', `${REQUEST}/publish`, { form: { id, revision } });
@@ -90,15 +111,15 @@ export const rollBack = ({ id }: RequestSummary): Promise<RequestSummary> =>
   call('POST', `${REQUEST}/rollback`, { form: { id } });
 
 export const releaseRequest = (
-  { id, revision }: RequestSummary,
+  { id, revision, digest }: RequestSummary,
   { addresses, percent }: GrayClients,
 ): Promise<RequestSummary> =>
   call('PUT', `${REQUEST}/gray`, {
-    form: { id, revision, addresses: addresses.join(','), percent },
+    form: { id, revision, addresses: addresses.join(','), percent, expectedDigest: digest },
   });
 
-export const endRequestRelease = ({ id }: RequestSummary): Promise<RequestSummary> =>
-  call('DELETE', `${REQUEST}/gray`, { query: { id } });
+export const endRequestRelease = ({ id, digest }: RequestSummary): Promise<RequestSummary> =>
+  call('DELETE', `${REQUEST}/gray`, { query: { id, expectedDigest: digest } });
 
 const PROTECTION = '/v3/console/ops/namespace/protection';
 
@@ -108,11 +129,19 @@ export type Protection = Schema<'Protection'> & { color: Color };
 
 export const listProtections = (): Promise<Protection[]> => call('GET', PROTECTION) as Promise<Protection[]>;
 
-export const protect = (namespaceId: string, color: Color, roles: string[]): Promise<unknown> =>
-  call('PUT', PROTECTION, { form: { namespaceId, color, exemptRoles: roles.join(',') } });
+/** Its version is undefined while the namespace is not protected. */
+export const protectionSubject = (namespaceId: string): Subject<Protection | undefined> => ({
+  read: async () => (await listProtections()).find((one) => one.namespaceId === namespaceId),
+  describe: (one) => ({ protected: one !== undefined, color: one?.color, exemptRoles: one?.exemptRoles }),
+});
 
-export const unprotect = (namespaceId: string): Promise<boolean> =>
-  call('DELETE', PROTECTION, { query: { namespaceId } });
+export const protect = (namespaceId: string, color: Color, roles: string[], seen?: Protection): Promise<unknown> =>
+  call('PUT', PROTECTION, {
+    form: { namespaceId, color, exemptRoles: roles.join(','), expectedDigest: seen?.digest ?? NO_DIGEST },
+  });
+
+export const unprotect = (namespaceId: string, seen?: Protection): Promise<boolean> =>
+  call('DELETE', PROTECTION, { query: { namespaceId, expectedDigest: seen?.digest } });
 
 /** A node of release 0.3.0 does not send `heldByGray`. */
 export type Delivery = Omit<Schema<'Delivery'>, 'heldByGray' | 'grays'> & Partial<Schema<'Delivery'>>;

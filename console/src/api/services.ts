@@ -1,4 +1,4 @@
-import { call } from './http';
+import { call, readVersioned } from './http';
 import type { InstanceEvent } from './instanceEvents';
 import type { Query, Schema } from './requests';
 import type {
@@ -11,6 +11,7 @@ import type {
   ServiceSummary,
   Subscriber,
 } from './types';
+import { NO_DIGEST, type Subject } from './versions';
 
 const BASE = '/v3/console/ns';
 const OPS = '/v3/console/ops';
@@ -24,13 +25,31 @@ export const listServices = (filter: ServiceFilter): Promise<Page<ServiceSummary
 export const listTroubledServices = (pageSize: number): Promise<Page<ServiceSummary>> =>
   call('GET', `${OPS}/service/troubled`, { query: { pageSize } });
 
-export const readService = (key: ServiceKey): Promise<ServiceDetail> => call('GET', `${BASE}/service`, { query: key });
+const keyOf = ({ namespaceId, groupName, serviceName }: ServiceKey) => ({ namespaceId, groupName, serviceName });
+
+const baseOf = (service: ServiceDetail) => ({ ...keyOf(service), expectedDigest: service.digest });
+
+export const readService = (key: ServiceKey): Promise<ServiceDetail> =>
+  readVersioned<ServiceDetail, `${typeof BASE}/service`>(`${BASE}/service`, keyOf(key));
+
+export const serviceSubject = (key: ServiceKey): Subject<ServiceDetail> => ({
+  read: () => readService(key),
+  describe: ({ protectThreshold, metadata, clusterMap }) => ({ protectThreshold, metadata, clusters: clusterMap }),
+});
+
+/** Returns the settings that the server uses for a cluster without settings of its own. */
+export const defaultCluster = (clusterName: string): ServiceCluster => ({
+  clusterName,
+  healthChecker: { type: 'TCP' },
+  healthyCheckPort: 80,
+  useInstancePortForCheck: true,
+  metadata: {},
+});
 
 export interface ServiceSettings {
   protectThreshold: number;
   metadata: Record<string, string>;
   selector: ServiceDetail['selector'];
-  ephemeral?: boolean;
 }
 
 const settingsForm = (key: ServiceKey, settings: ServiceSettings) => ({
@@ -43,15 +62,16 @@ const settingsForm = (key: ServiceKey, settings: ServiceSettings) => ({
 export const createService = (key: ServiceKey, settings: ServiceSettings): Promise<string> =>
   call('POST', `${BASE}/service`, { form: settingsForm(key, settings) });
 
-export const updateService = (key: ServiceKey, settings: ServiceSettings): Promise<string> =>
-  call('PUT', `${BASE}/service`, { form: settingsForm(key, settings) });
+export const updateService = (seen: ServiceDetail, settings: ServiceSettings): Promise<string> =>
+  call('PUT', `${BASE}/service`, { form: settingsForm(baseOf(seen), settings) });
 
-export const removeService = (key: ServiceKey): Promise<string> => call('DELETE', `${BASE}/service`, { query: key });
+export const removeService = (seen: ServiceDetail): Promise<string> =>
+  call('DELETE', `${BASE}/service`, { query: baseOf(seen) });
 
-export const updateCluster = (key: ServiceKey, cluster: ServiceCluster): Promise<string> =>
+export const updateCluster = (seen: ServiceDetail, cluster: ServiceCluster): Promise<string> =>
   call('PUT', `${BASE}/service/cluster`, {
     form: {
-      ...key,
+      ...baseOf(seen),
       clusterName: cluster.clusterName,
       checkPort: cluster.healthyCheckPort,
       useInstancePort4Check: cluster.useInstancePortForCheck,
@@ -83,12 +103,34 @@ export interface Search extends Page<FoundInstance> {
 export const searchInstances = (query: Query<'GET', '/v3/console/ns/instance/search'>): Promise<Search> =>
   call('GET', `${BASE}/instance/search`, { query });
 
-const placeOf = (key: ServiceKey, { ip, port, clusterName }: Instance) => ({
+const placeOf = (key: ServiceKey, { ip, port, clusterName, digest }: Instance) => ({
   ...key,
   ip,
   port,
   clusterName,
+  expectedDigest: digest,
 });
+
+export const instanceSubject = (key: ServiceKey, { ip, port, clusterName }: Instance): Subject<Instance> => ({
+  read: async () => {
+    const { pageItems } = await listInstances({ ...key, clusterName, address: addressOf(ip, port) });
+    return pageItems.find((one) => one.ip === ip && one.port === port) ?? null;
+  },
+  describe: ({ weight, enabled, metadata, override }) => ({ weight, enabled, metadata, override }),
+});
+
+export const addressOf = (ip: string, port: number | string): string => `${ip.includes(':') ? `[${ip}]` : ip}:${port}`;
+
+/** Is refused if a persistent instance has this address already. */
+export const addPersistentInstance = (
+  key: ServiceKey,
+  address: Pick<Instance, 'ip' | 'port' | 'clusterName'>,
+  weight: number,
+  metadata: Record<string, string>,
+): Promise<string> =>
+  call('POST', `${OPS}/instance`, {
+    form: { ...keyOf(key), ...address, weight, metadata: JSON.stringify(metadata), expectedDigest: NO_DIGEST },
+  });
 
 /** Overrides the given properties alone. */
 export const overrideInstance = (

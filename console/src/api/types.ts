@@ -32,18 +32,15 @@ export type GrayConfig = Schema<'GrayConfig'>;
 
 export type ConfigFields = Pick<Schema<'ChangedVersion'>, 'content' | 'type' | 'desc' | 'appName' | 'configTags'>;
 
-export interface ConfigDetail extends ConfigKey {
-  md5: string;
-  content: string;
-  type: string;
-  desc: string | null;
-  appName: string | null;
-  configTags: string | null;
-  /** Empty or null unless a client has encrypted the content. */
-  encryptedDataKey: string | null;
-  modifyTime: number;
-  /** Author of the last change. */
-  createUser: string | null;
+/** The main version of a configuration. */
+export type ConfigDetail = Schema<'MainVersion'>;
+
+/** A configuration with its gray releases, as they were at one moment. */
+export interface StoredConfig {
+  /** Null if no main version exists. */
+  current: ConfigDetail | null;
+  grays: GrayRelease[];
+  digest: string;
 }
 
 export type ConfigKey = Pick<ConfigSummary, 'namespaceId' | 'groupName' | 'dataId'>;
@@ -105,6 +102,7 @@ export interface ServiceDetail extends ServiceKey {
   protectThreshold: number;
   selector: { type: string; expression?: string } | null;
   ephemeral: boolean | null;
+  digest: string | undefined;
 }
 
 export type Instance = Schema<'Instance'>;

@@ -1,5 +1,6 @@
 import { call } from './http';
 import type { Form, Schema } from './requests';
+import type { Subject } from './versions';
 
 const PATH = '/v3/console/ops/webhook';
 
@@ -28,11 +29,25 @@ export async function listWebhooks(): Promise<Webhook[]> {
   }));
 }
 
+export const webhookSubject = (name: string): Subject<Webhook> => ({
+  read: async () => (await listWebhooks()).find((one) => one.name === name) ?? null,
+  describe: ({ origin, format, signed, events, namespaces, language }) => ({
+    origin,
+    format,
+    signed,
+    events,
+    namespaces,
+    language,
+  }),
+});
+
 export const addWebhook = (form: WebhookValues): Promise<boolean> => call('POST', PATH, { form });
 
-export const changeWebhook = (form: WebhookValues): Promise<boolean> => call('PUT', PATH, { form });
+export const changeWebhook = ({ digest }: Webhook, form: WebhookValues): Promise<boolean> =>
+  call('PUT', PATH, { form: { ...form, expectedDigest: digest } });
 
-export const removeWebhook = (name: string): Promise<boolean> => call('DELETE', PATH, { query: { name } });
+export const removeWebhook = ({ name, digest }: Webhook): Promise<boolean> =>
+  call('DELETE', PATH, { query: { name, expectedDigest: digest } });
 
 export const testWebhook = (name: string): Promise<Schema<'WebhookTest'>> =>
   call('POST', `${PATH}/test`, { form: { name } });

@@ -4,6 +4,7 @@ import { useState } from 'react';
 import { changeOwnPassword, isExternal, logIn, logOut } from '../api/access';
 import { explain } from '../components/Failure';
 import { FormDialog } from '../components/FormDialog';
+import { RepeatPassword } from '../components/RepeatPassword';
 import { plain } from '../components/text';
 import { useTranslation } from '../i18n';
 import { useDraftKeys } from './drafts';
@@ -86,6 +87,7 @@ export function UserMenu() {
           <Form.Item name="password" label={t('The new password')} rules={[{ required: true }]}>
             <Input.Password autoComplete="new-password" />
           </Form.Item>
+          <RepeatPassword />
         </FormDialog>
       )}
     </>

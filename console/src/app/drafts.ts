@@ -8,8 +8,8 @@ export interface Draft {
   edits: Partial<ConfigFields>;
   /** The version that the editing began with; its md5 is empty if there was none. */
   base: ConfigFields & { md5: string };
-  /** Names of a new configuration. */
-  names?: { dataId: string; groupName: string };
+  /** Names of a new configuration. Its format follows the data ID until the user chooses a format. */
+  names?: { dataId: string; groupName: string; hasFormat?: boolean };
 }
 
 /** With `request`, the draft is of what that request proposes for the configuration. */

@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { readCluster } from '../api/cluster';
+import { ApiError } from '../api/http';
 
 /** Since when the shown data may be out of date, by cause. Times are by the browser's clock. */
 export interface Freshness {
@@ -11,14 +12,16 @@ export interface Freshness {
 
 /** Derives the freshness from the status of the cluster, which `StatusBanner` keeps reading. */
 export function useFreshness(): Freshness {
-  const { data, dataUpdatedAt, isError } = useQuery({
+  const { data, dataUpdatedAt, error } = useQuery({
     queryKey: ['cluster'],
     queryFn: readCluster,
     enabled: false,
   });
   const since = (millis: number | undefined) => (millis === undefined ? undefined : dataUpdatedAt - millis);
+  // A node that refuses an ended login has answered.
+  const isOffline = error !== null && !(error instanceof ApiError && error.isDenied);
   return {
-    offlineSince: isError && data ? dataUpdatedAt : undefined,
+    offlineSince: isOffline && data ? dataUpdatedAt : undefined,
     noLeaderSince: since(data?.noLeaderMillis),
     noDatabaseSince: since(data?.noDatabaseMillis),
   };

@@ -3,6 +3,7 @@ import type { NamePath } from 'antd/es/form/interface';
 import { useId, useState, type ReactNode } from 'react';
 import { ApiError } from '../api/http';
 import { useTranslation, type Text } from '../i18n';
+import { useRebase } from './changes/useRebase';
 import { Dialog } from './Dialog';
 import { explain } from './Failure';
 import { useAction } from './useAction';
@@ -33,6 +34,7 @@ export function FormDialog<T>({
   const { t } = useTranslation();
   const name = useId();
   const [form] = Form.useForm<T>();
+  useRebase(form, initialValues);
   const run = useAction();
   const [isBusy, setBusy] = useState(false);
   /** Shows a refusal below the field that the server names, if the form has that field. */

@@ -1,5 +1,5 @@
 import { DeleteOutlined, PlusOutlined } from '@ant-design/icons';
-import { Button, Input, Tag, Tooltip } from 'antd';
+import { Button, Form, Input, Tag, Tooltip } from 'antd';
 import { useTranslation } from '../i18n';
 import { plain } from './text';
 
@@ -48,8 +48,28 @@ interface EditorProps {
   onChange?: (rows: Row[]) => void;
 }
 
+/** The field `metadata` of a form. It refuses the rows that saving would drop. */
+export function MetadataField({ extra }: { extra?: string }) {
+  const { t } = useTranslation();
+  const problemOf = (rows: Row[]) => {
+    if (rows.some(([key, value]) => key === '' && value !== '')) return t('Each value needs a key.');
+    const keys = rows.map(([key]) => key).filter((key) => key !== '');
+    const twin = keys.find((key, index) => keys.indexOf(key) !== index);
+    return twin === undefined ? undefined : t('The key {key} is there twice.', { key: plain(twin) });
+  };
+  const validator = (_: unknown, rows: Row[] = []) => {
+    const problem = problemOf(rows);
+    return problem === undefined ? Promise.resolve() : Promise.reject(new Error(problem));
+  };
+  return (
+    <Form.Item name="metadata" label={t('Metadata')} extra={extra} rules={[{ validator }]}>
+      <MetadataEditor />
+    </Form.Item>
+  );
+}
+
 /** Edits metadata as rows of keys and values. */
-export function MetadataEditor({ value = [], onChange = () => undefined }: EditorProps) {
+function MetadataEditor({ value = [], onChange = () => undefined }: EditorProps) {
   const { t } = useTranslation();
   const replace = (index: number, row: Row) => onChange(value.map((old, i) => (i === index ? row : old)));
   return (

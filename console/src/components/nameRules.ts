@@ -25,6 +25,16 @@ const RULES = {
     /^(https?:\/\/[^\s/?#@]+([/?][^\s#]*)?)?$/i,
     'Begin with http:// or https:// and a host. Use no spaces, no user name and no #.',
   ],
+  host: [
+    /^([\w.-]*|[\da-f]*:[\da-f]*:[\da-f:.]*)$/i,
+    'Enter only a host name or an IP address, without http:// or a port.',
+  ],
+  cluster: [/^[A-Za-z\d-]*$/, 'Use only A to Z, a to z, digits and the character -'],
+  path: [/^(\/\S*)?$/, 'Begin with /, and use no spaces.'],
+  endpointUrl: [
+    /^([a-z][a-z\d+.-]*:\/\/[^\s/?#]+\S*|[^\s/]+:\d+)?$/i,
+    'Enter a URL such as https://example.org/a2a, or a host with its port.',
+  ],
   version: [/^(v\d{1,9}|v?\d{1,9}(\.\d{1,9}){2}(-[a-z\d][a-z\d.]{0,57})?)?$/i, 'Use a version such as 1.2.3 or v2.'],
 } satisfies Record<string, [RegExp, Text]>;
 

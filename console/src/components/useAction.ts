@@ -2,6 +2,7 @@ import { useQueryClient } from '@tanstack/react-query';
 import { App } from 'antd';
 import { useCallback } from 'react';
 import { useTranslation, type Text } from '../i18n';
+import { useShowChange } from './changes/useShowChange';
 import { explain } from './Failure';
 
 /** Shows an error at a better place than a message would. Returns false if it has no place. */
@@ -12,18 +13,19 @@ export function useAction() {
   const queries = useQueryClient();
   const { message } = App.useApp();
   const { t } = useTranslation();
+  const showChange = useShowChange();
   return useCallback(
     async (change: () => Promise<unknown>, done: Text, show?: Show): Promise<boolean> => {
       try {
         await change();
       } catch (error) {
-        if (!show?.(error)) void message.error({ content: explain(error, t), duration: 6 });
+        if (!showChange(error) && !show?.(error)) void message.error({ content: explain(error, t), duration: 6 });
         return false;
       }
       void message.success(t(done));
       await queries.invalidateQueries();
       return true;
     },
-    [queries, message, t],
+    [queries, message, t, showChange],
   );
 }

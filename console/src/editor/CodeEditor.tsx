@@ -88,8 +88,8 @@ export function CodeEditor({ value, format, label, line = 0, onChange, onSave }:
     if (editor && editor.state.doc.toString() !== shown) {
       editor.dispatch({
         changes: { from: 0, to: editor.state.doc.length, insert: shown },
-        // Undo must not lead back to the empty editor of before the first text.
-        annotations: [Transaction.remote.of(true), Transaction.addToHistory.of(editor.state.doc.length > 0)],
+        // Undo must take back only the user's own typing, and never a colleague's publication.
+        annotations: [Transaction.remote.of(true), Transaction.addToHistory.of(false)],
       });
     }
   }, [value, isReadOnly, label, spoken]);

@@ -8,6 +8,8 @@ interface Props {
   base: string;
   theirs: string;
   ours: string;
+  /** The number of open choices beside the text. */
+  otherConflicts?: number;
   onMerged: (text: string) => void;
 }
 
@@ -16,11 +18,16 @@ const CONTEXT_LINES = 2;
 const shown = (line: string) => plain(line.replace(/\r$/, ''));
 
 /** Shows what two people have changed in a text, and joins it. */
-export function ConflictView({ base, theirs, ours, onMerged }: Props) {
+export function ConflictView(props: Props) {
+  // A choice holds only for the lines that the user has seen.
+  return <Regions key={props.theirs} {...props} />;
+}
+
+function Regions({ base, theirs, ours, otherConflicts = 0, onMerged }: Props) {
   const { t } = useTranslation();
   const [choices, setChoices] = useState<Record<number, Choice>>({});
   const regions = useMemo(() => compare(base, theirs, ours), [base, theirs, ours]);
-  const open = regions.filter((one, i) => one.kind === 'conflict' && !choices[i]).length;
+  const open = regions.filter((one, i) => one.kind === 'conflict' && !choices[i]).length + otherConflicts;
 
   return (
     <div className="conflict">

@@ -1,6 +1,6 @@
 import { ArrowRightOutlined, SwapOutlined } from '@ant-design/icons';
 import { useQuery } from '@tanstack/react-query';
-import { Button, Empty, Segmented, Tag } from 'antd';
+import { Alert, Button, Empty, Segmented, Tag } from 'antd';
 import { useState } from 'react';
 import { useNavigate } from 'react-router';
 import { compareNamespaces, type Pair, type PairState } from '../api/compare';
@@ -13,6 +13,7 @@ import { Name } from '../components/Name';
 import { NamespaceSelect } from '../components/NamespaceSelect';
 import { comparePath, configPath } from '../components/paths';
 import { SearchField } from '../components/SearchField';
+import { plain } from '../components/text';
 import { useUrlState } from '../components/useUrlState';
 import { useTranslation, type Text } from '../i18n';
 import { PairDifferences } from './compare/PairDifferences';
@@ -106,7 +107,7 @@ function Comparison({ source, target }: { source: string; target: string }) {
     queryFn: () => compareNamespaces(query),
     placeholderData: (before) => before,
   });
-  const counts = pairs.data?.counts;
+  const { counts, withGrays = [] } = pairs.data ?? {};
   const counted = (text: Text, count: number | undefined) => `${t(text)} ${count ?? ''}`;
   const toggle = (place: string) =>
     setExpanded(expanded.includes(place) ? expanded.filter((one) => one !== place) : [...expanded, place]);
@@ -135,6 +136,16 @@ function Comparison({ source, target }: { source: string; target: string }) {
           ]}
         />
       </div>
+      {withGrays.length > 0 && (
+        <Alert
+          type="warning"
+          showIcon
+          className="gap-below breaking"
+          title={t('Gray releases are not compared. These configurations have a gray release: {names}', {
+            names: plain(withGrays.map(placeOf).join(', ')),
+          })}
+        />
+      )}
       {mayWriteIn(target) && (
         <div className="selection">
           <span>{t('{count} selected', { count: selected.length })}</span>
@@ -157,7 +168,9 @@ function Comparison({ source, target }: { source: string; target: string }) {
         className="comparison"
         empty={
           state === UNEQUAL && dataId + groupName === ''
-            ? t('The two namespaces have the same configurations.')
+            ? withGrays.length > 0
+              ? t('Apart from gray releases, the two namespaces have the same configurations.')
+              : t('The two namespaces have the same configurations.')
             : t('No configuration fits.')
         }
         {...(mayWriteIn(target) && {

@@ -1,8 +1,9 @@
 import { useQuery } from '@tanstack/react-query';
 import { Button, Spin, Tabs, Tag } from 'antd';
 import { useMemo, useState } from 'react';
-import { listGrayReleases, readConfig } from '../api/configs';
+import { readStored } from '../api/configs';
 import type { ConfigKey } from '../api/types';
+import { NO_DIGEST } from '../api/versions';
 import { resourceOf } from '../app/rights';
 import { RightsFor } from '../app/RightsFor';
 import { useScope, useSession } from '../app/session';
@@ -35,7 +36,7 @@ export default function ConfigPage() {
     return (
       <>
         <Heading title={<InNamespace>{t('New configuration')}</InNamespace>} back="/configs" />
-        <ContentTab place={place} current={null} grays={[]} onShowGrays={() => undefined} />
+        <ContentTab place={place} current={null} grays={[]} digest={NO_DIGEST} onShowGrays={() => undefined} />
       </>
     );
   }
@@ -54,10 +55,7 @@ function StoredConfig({ place }: { place: ConfigKey }) {
   const [state, setState] = useUrlState(INITIAL);
   const config = useQuery({
     queryKey: ['configs', 'one', place],
-    queryFn: async () => {
-      const [current, grays] = await Promise.all([readConfig(place), listGrayReleases(place)]);
-      return { current, grays };
-    },
+    queryFn: () => readStored(place),
   });
   const title = <InNamespace>{plain(place.dataId)}</InNamespace>;
 
@@ -72,7 +70,7 @@ function StoredConfig({ place }: { place: ConfigKey }) {
     );
   }
   const { current, grays } = config.data;
-  const parts = { place, current, grays };
+  const parts = { place, ...config.data };
   const showsDelivery = isFollowing || state.tab === 'listeners' || (state.tab === 'gray' && grays.length > 0);
   // After a publication for all clients, listeners on a gray release count as held back.
   const countsGray = grays.length > 0 && (state.tab === 'gray' || !isFollowing);
@@ -88,7 +86,7 @@ function StoredConfig({ place }: { place: ConfigKey }) {
             {current ? (
               <>
                 {t('Changed')} <Time at={current.modifyTime} />
-                {(current.createUser ?? '') !== '' && <> · {plain(t.user(current.createUser ?? ''))}</>}
+                {current.modifyUser !== '' && <> · {plain(t.user(current.modifyUser))}</>}
               </>
             ) : (
               t('There is no such configuration now. If it was deleted, its history can restore it.')
@@ -140,9 +138,7 @@ function StoredConfig({ place }: { place: ConfigKey }) {
           },
         ]}
       />
-      {isRemoving && current && (
-        <RemoveDialog place={place} md5={current.md5} hasGrays={grays.length > 0} onClose={() => setRemoving(false)} />
-      )}
+      {isRemoving && <RemoveDialog place={place} stored={config.data} onClose={() => setRemoving(false)} />}
     </>
   );
 }

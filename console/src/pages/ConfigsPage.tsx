@@ -155,6 +155,9 @@ export default function ConfigsPage() {
           ]}
         />
       </div>
+      {filter.content !== '' && !showsDeleted && (
+        <p className="muted">{t('The search covers gray releases, but no secret or encrypted contents.')}</p>
+      )}
       {!isFiltered && !showsDeleted && (
         <InternalToggle
           isOn={showInternal}

@@ -3,6 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import { Alert, Button, Empty, Spin } from 'antd';
 import { useState } from 'react';
 import { listLinks, removeLink, type Link } from '../api/links';
+import { unlessChanged } from '../api/versions';
 import { useSession } from '../app/session';
 import { Denied, Failure } from '../components/Failure';
 import { Heading } from '../components/Heading';
@@ -12,6 +13,7 @@ import { useTranslation } from '../i18n';
 import { isCurrent } from './links/labels';
 import { LinkCard } from './links/LinkCard';
 import { LinkDialog } from './links/LinkDialog';
+import { linkSubject } from './links/values';
 
 const POLL_MILLIS = 3_000;
 
@@ -55,7 +57,7 @@ function LinkList({ onEdit }: { onEdit: (link: Link) => void }) {
       button: 'Remove',
       done: 'The link was removed',
       change: async () => {
-        const { clean } = await removeLink(link.name);
+        const { clean } = await unlessChanged(linkSubject(link.name), link, removeLink);
         if (!clean) setUnclean((earlier) => [...earlier, link]);
       },
     });

@@ -5,6 +5,7 @@ import { ApiError } from '../api/http';
 import { Logo } from '../app/Logo';
 import { explain } from '../components/Failure';
 import { LanguageButton } from '../components/LanguageButton';
+import { RepeatPassword } from '../components/RepeatPassword';
 import { SignOn } from '../components/SignOn';
 import { useTranslation } from '../i18n';
 
@@ -87,6 +88,7 @@ export function LoginForm({ needsAdmin = false, username: known, onLogin, onLogO
           autoComplete={needsAdmin ? 'new-password' : 'current-password'}
         />
       </Form.Item>
+      {needsAdmin && <RepeatPassword />}
       {failure !== '' && <Alert type="error" showIcon title={failure} className="gap-below" />}
       <Button type="primary" htmlType="submit" loading={isBusy} block>
         {needsAdmin ? t('Set the password and log in') : t('Log in')}

@@ -2,12 +2,23 @@ import { PlusOutlined } from '@ant-design/icons';
 import { useQuery } from '@tanstack/react-query';
 import { App, Button, Form, Input } from 'antd';
 import { useState } from 'react';
-import { createNamespace, listNamespaces, removeNamespace, updateNamespace, type NamespaceText } from '../api/cluster';
-import { listConfigs } from '../api/configs';
-import { unprotect } from '../api/review';
+import {
+  createNamespace,
+  listNamespaces,
+  namespaceSubject,
+  readNamespace,
+  removeNamespace,
+  updateNamespace,
+  type NamespaceText,
+  type SeenNamespace,
+} from '../api/cluster';
+import { listConfigs, listGrayOnly } from '../api/configs';
+import { protectionSubject, unprotect } from '../api/review';
 import { listServices } from '../api/services';
 import type { Namespace } from '../api/types';
+import { orNew, unlessChanged } from '../api/versions';
 import { protectionOf, useScope, useSession } from '../app/session';
+import { useSeen } from '../components/changes/useSeen';
 import { DataTable } from '../components/DataTable';
 import { explain } from '../components/Failure';
 import { FormDialog } from '../components/FormDialog';
@@ -49,22 +60,23 @@ export default function NamespacesPage() {
   const confirm = useConfirm('server');
   const scope = useScope();
   const [protectedId, setProtectedId] = useState<string | null>(null);
-  const [edited, setEdited] = useState<Namespace | 'new' | null>(null);
+  const [edited, setEdited] = useState<SeenNamespace | 'new' | null>(null);
   const namespaces = useQuery({ queryKey: ['configs', 'namespaces'], queryFn: listNamespaces });
 
   const remove = async (one: Namespace) => {
     const name = plain(one.namespaceShowName);
     const namespaceId = one.namespace;
-    const [services, fresh] = await Promise.all([
+    const seen = await readNamespace(namespaceId);
+    const [services, grayOnly] = await Promise.all([
       listServices({ namespaceId, pageNo: 1, pageSize: 1 }),
-      listNamespaces(),
+      listGrayOnly(namespaceId, 1),
     ]);
-    const configs = fresh.find((other) => other.namespace === namespaceId)?.configCount ?? 0;
+    const configs = seen.configCount + grayOnly.totalCount;
     if (configs + services.totalCount > 0) {
       modal.info({
         title: t('{name} cannot be deleted yet', { name }),
         content: t(
-          'It still has {configs} {configs:configuration|configurations} and {services} {services:service|services}. Delete them first. The count includes the internal configurations of MCP servers, agents, skills and prompts.',
+          'It still has {configs} {configs:configuration|configurations} and {services} {services:service|services}. Delete them first. The count includes gray releases without a main version, and the internal configurations of MCP servers, agents, skills and prompts.',
           {
             configs,
             services: services.totalCount,
@@ -79,17 +91,20 @@ export default function NamespacesPage() {
       effect: t('It has no configurations and no services.'),
       button: 'Delete',
       done: 'Deleted',
-      change: () => removeNamespace(namespaceId),
+      change: () => unlessChanged(namespaceSubject(namespaceId), seen, removeNamespace),
     });
   };
-  const askRemove = (one: Namespace) => remove(one).catch((error: unknown) => void message.error(explain(error, t)));
+  const fail = (error: unknown) => void message.error(explain(error, t));
   const askUnprotect = (one: Namespace) =>
     confirm({
       title: t('End the protection of {name}?', { name: plain(one.namespaceShowName) }),
       effect: t('Everybody who may write there can then publish without an approval, also the requests that wait.'),
       button: 'Unprotect',
       done: 'Saved',
-      change: () => unprotect(idOf(one)),
+      change: () =>
+        unlessChanged(protectionSubject(idOf(one)), protectionOf(scope, idOf(one)), (seen) =>
+          unprotect(idOf(one), seen),
+        ),
     });
 
   const protectionCell = (one: Namespace) => {
@@ -162,10 +177,10 @@ export default function NamespacesPage() {
               isAdmin &&
               one.type !== 0 && (
                 <>
-                  <Button type="link" size="small" onClick={() => setEdited(one)}>
+                  <Button type="link" size="small" onClick={() => readNamespace(one.namespace).then(setEdited, fail)}>
                     {t('Edit')}
                   </Button>
-                  <Button type="link" size="small" danger onClick={() => askRemove(one)}>
+                  <Button type="link" size="small" danger onClick={() => remove(one).catch(fail)}>
                     {t('Delete')}
                   </Button>
                 </>
@@ -182,12 +197,16 @@ export default function NamespacesPage() {
 }
 
 interface DialogProps {
-  namespace: Namespace | null;
+  namespace: SeenNamespace | null;
   onClose: () => void;
 }
 
-function NamespaceDialog({ namespace, onClose }: DialogProps) {
+function NamespaceDialog({ namespace: opened, onClose }: DialogProps) {
   const { t } = useTranslation();
+  const [namespace, save] = useSeen(opened, orNew(namespaceSubject(opened?.namespace ?? '')));
+  // The selector of namespaces shows only their names.
+  const isNameUsed = async (name: string) =>
+    name !== namespace?.namespaceShowName && (await listNamespaces()).some((one) => one.namespaceShowName === name);
   return (
     <FormDialog<NamespaceText & { id: string }>
       title={namespace ? plain(namespace.namespaceShowName) : t('New namespace')}
@@ -198,10 +217,16 @@ function NamespaceDialog({ namespace, onClose }: DialogProps) {
         namespaceName: namespace?.namespaceShowName ?? '',
         namespaceDesc: namespace?.namespaceDesc ?? '',
       }}
-      change={({ id, ...text }) => (namespace ? updateNamespace(namespace.namespace, text) : createNamespace(id, text))}
+      change={({ id, ...text }) =>
+        namespace ? save(() => updateNamespace(namespace, text)) : createNamespace(id, text)
+      }
       onClose={onClose}
     >
-      <Form.Item name="namespaceName" label={t('Name')} rules={[{ required: true, whitespace: true }, { max: 256 }]}>
+      <Form.Item
+        name="namespaceName"
+        label={t('Name')}
+        rules={[{ required: true, whitespace: true }, { max: 256 }, unusedRule(isNameUsed, t)]}
+      >
         <Input autoFocus />
       </Form.Item>
       {!namespace && (

@@ -1,5 +1,5 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import { Button, Empty, Spin } from 'antd';
+import { Alert, Button, Empty, Spin, Tag } from 'antd';
 import { Link } from 'react-router';
 import { searchText, type MatchingLine, type TextHit } from '../api/search';
 import { useScope } from '../app/session';
@@ -42,9 +42,25 @@ export default function SearchPage() {
     if (!data) return <Spin className="page-spin" delay={250} />;
     return (
       <Spin spinning={isPlaceholderData} delay={250}>
-        {data.pageItems.length === 0 && empty(t('No configuration that you may read has this text.'))}
+        {data.encryptedCount > 0 && (
+          <Alert
+            type="info"
+            showIcon
+            className="gap-below"
+            title={t(
+              'The search has left out the contents of {count} secret or encrypted {count:configuration|configurations}.',
+              { count: data.encryptedCount },
+            )}
+          />
+        )}
+        {data.pageItems.length === 0 &&
+          empty(
+            data.encryptedCount > 0
+              ? t('No other configuration that you may read has this text.')
+              : t('No configuration that you may read has this text.'),
+          )}
         {data.pageItems.map((hit) => (
-          <Hit key={configPath(hit)} hit={hit} />
+          <Hit key={configPath(hit) + (hit.gray ?? '')} hit={hit} />
         ))}
         {(pageNo > 1 || data.hasMore) && (
           <div className="actions">
@@ -93,18 +109,20 @@ function Hit({ hit }: { hit: TextHit }) {
   const { t } = useTranslation();
   const scope = useScope();
   const count = hit.lineCount - hit.lines.length;
+  const pathTo = (line: number) => `${configPath(hit)}&${hit.gray === undefined ? `line=${line}` : 'tab=gray'}`;
   return (
     <section className="card">
       <header>
         <Name text={hit.dataId} to={configPath(hit)} />
         <span className="muted breaking">{plain(hit.groupName)}</span>
         <NamespaceTag scope={scope} id={hit.namespaceId} />
+        {hit.gray !== undefined && <Tag color="gold">{t('Gray release')}</Tag>}
         {hit.lineCount === 0 && <span className="muted">{t('Found in the name')}</span>}
       </header>
       {hit.lineCount > 0 && (
         <div className="card-body">
           {hit.lines.map((line) => (
-            <Link key={line.number} className="match" to={`${configPath(hit)}&line=${line.number}`}>
+            <Link key={line.number} className="match" to={pathTo(line.number)}>
               <span className="muted">{line.number}</span>
               <Highlighted line={line} />
             </Link>

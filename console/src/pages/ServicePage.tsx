@@ -3,8 +3,9 @@ import { Alert, Button, Descriptions, Spin, Tabs, Tag, Tooltip } from 'antd';
 import { useState } from 'react';
 import { useNavigate } from 'react-router';
 import { ApiError } from '../api/http';
-import { listInstances, listUnconfirmed, readService, removeService } from '../api/services';
+import { listInstances, listUnconfirmed, readService, removeService, serviceSubject } from '../api/services';
 import type { ServiceDetail, ServiceKey } from '../api/types';
+import { unlessChanged } from '../api/versions';
 import { resourceOf } from '../app/rights';
 import { RightsFor } from '../app/RightsFor';
 import { useScope, useSession } from '../app/session';
@@ -23,6 +24,7 @@ import { ClusterSection } from './services/ClusterSection';
 import { DependenciesTab } from './services/DependenciesTab';
 import { EventsTab } from './services/EventsTab';
 import { InstanceCounts } from './services/InstanceCounts';
+import { NewInstanceDialog } from './services/NewInstanceDialog';
 import { ServiceDialog } from './services/ServiceDialog';
 import { StateFilter } from './services/StateFilter';
 import { SubscribersTab } from './services/SubscribersTab';
@@ -102,6 +104,7 @@ function Summary({ place, service }: Props) {
   const navigate = useNavigate();
   const confirm = useConfirm();
   const [isEditing, setEditing] = useState(false);
+  const [isAdding, setAdding] = useState(false);
   const instances = useQuery({
     queryKey: ['services', 'count', place],
     queryFn: () => listInstances({ ...place, pageSize: 1 }),
@@ -118,7 +121,7 @@ function Summary({ place, service }: Props) {
       button: 'Delete',
       done: 'Deleted',
       change: async () => {
-        await removeService(place);
+        await unlessChanged(serviceSubject(place), service, removeService);
         await navigate(listPath('/services', place.namespaceId));
       },
     });
@@ -143,6 +146,7 @@ function Summary({ place, service }: Props) {
               </Button>
             </Tooltip>
             <Button onClick={() => setEditing(true)}>{t('Edit')}</Button>
+            <Button onClick={() => setAdding(true)}>{t('Add a persistent instance')}</Button>
           </>
         )}
       </Heading>
@@ -174,6 +178,7 @@ function Summary({ place, service }: Props) {
         ]}
       />
       {isEditing && <ServiceDialog service={service} onClose={() => setEditing(false)} />}
+      {isAdding && <NewInstanceDialog service={service} onClose={() => setAdding(false)} />}
     </>
   );
 }
@@ -211,6 +216,7 @@ function Clusters({ place, service }: Props) {
         <ClusterSection
           key={cluster.clusterName}
           place={place}
+          service={service}
           cluster={cluster}
           filter={filter}
           unconfirmed={unconfirmed.filter((one) => one.clusterName === cluster.clusterName)}

@@ -17,7 +17,7 @@ import { FirstInstance } from './services/FirstInstance';
 import { FoundInstances } from './services/FoundInstances';
 import { InstanceCounts } from './services/InstanceCounts';
 import { ServiceDialog } from './services/ServiceDialog';
-import { StateFilter } from './services/StateFilter';
+import { NO_USABLE, StateFilter } from './services/StateFilter';
 
 const INITIAL = {
   name: '',
@@ -37,7 +37,13 @@ export default function ServicesPage() {
   const { canWrite } = useSession();
   const [{ address, ...filter }, setFilter] = useUrlState(INITIAL);
   const [isCreating, setCreating] = useState(false);
-  const query = { namespaceId, ...filter, state: filter.state || undefined } as ServiceFilter;
+  const withoutUsable = filter.state === NO_USABLE;
+  const query = {
+    namespaceId,
+    ...filter,
+    withoutUsable,
+    state: (!withoutUsable && filter.state) || undefined,
+  } as ServiceFilter;
   const findsAddress = address.trim() !== '';
   const services = useQuery({
     queryKey: ['services', 'list', query],
@@ -69,7 +75,7 @@ export default function ServicesPage() {
           label={t('IP or IP:port')}
           onSearch={(wanted) => setFilter({ address: wanted, name: '', group: '', state: '', withInstances: false })}
         />
-        <StateFilter value={filter.state} onChange={(state) => setFilter({ state, address: '' })} />
+        <StateFilter ofServices value={filter.state} onChange={(state) => setFilter({ state, address: '' })} />
         <Checkbox
           checked={filter.withInstances}
           onChange={({ target }) => setFilter({ withInstances: target.checked, address: '' })}

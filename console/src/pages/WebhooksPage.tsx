@@ -2,7 +2,8 @@ import { PlusOutlined } from '@ant-design/icons';
 import { useQuery } from '@tanstack/react-query';
 import { Button, Tag } from 'antd';
 import { useState } from 'react';
-import { listWebhooks, removeWebhook, type Webhook } from '../api/webhooks';
+import { unlessChanged } from '../api/versions';
+import { listWebhooks, removeWebhook, webhookSubject, type Webhook } from '../api/webhooks';
 import { useScope, useSession } from '../app/session';
 import { DataTable } from '../components/DataTable';
 import { Denied } from '../components/Failure';
@@ -55,13 +56,13 @@ function WebhookList({ onEdit }: { onEdit: (webhook: Webhook) => void }) {
     queryFn: listWebhooks,
     refetchInterval: POLL_MILLIS,
   });
-  const remove = ({ name }: Webhook) =>
+  const remove = (webhook: Webhook) =>
     confirm({
-      title: t('Delete {name}?', { name: plain(name) }),
+      title: t('Delete {name}?', { name: plain(webhook.name) }),
       effect: t('Events that wait for it are dropped. Its URL and secret cannot be restored.'),
       button: 'Delete',
       done: 'Deleted',
-      change: () => removeWebhook(name),
+      change: () => unlessChanged(webhookSubject(webhook.name), webhook, removeWebhook),
     });
   return (
     <DataTable<Webhook>

@@ -203,6 +203,7 @@ function PermissionFields() {
     queryKey: ['access', 'groups', namespaceId],
     queryFn: () => findGroups(namespaceId),
   });
+  const isWriteOnly = Form.useWatch<string | undefined>('action') === 'w';
   const optionsOf = (texts: Record<string, Text>) =>
     Object.entries(texts).map(([value, text]) => ({ value, label: t(text) }));
   return (
@@ -223,6 +224,15 @@ function PermissionFields() {
       <Form.Item name="action" label={t('May')}>
         <Radio.Group aria-label={t('May')} options={optionsOf(ACTIONS)} />
       </Form.Item>
+      {isWriteOnly && (
+        <Alert
+          type="warning"
+          showIcon
+          title={t(
+            'With "Write" alone, programs can write, but a person cannot use the console or the command line. For people, choose "Read and write".',
+          )}
+        />
+      )}
     </>
   );
 }

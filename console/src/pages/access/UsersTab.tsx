@@ -5,6 +5,7 @@ import { ADMIN_ROLE, changePassword, createUser, isExternal, listUsers, removeUs
 import { DataTable } from '../../components/DataTable';
 import { FormDialog } from '../../components/FormDialog';
 import { Name } from '../../components/Name';
+import { RepeatPassword } from '../../components/RepeatPassword';
 import { SearchField } from '../../components/SearchField';
 import { nameRule, unusedRule } from '../../components/nameRules';
 import { plain } from '../../components/text';
@@ -133,6 +134,7 @@ function UserDialog({ user, onClose }: { user: User | null; onClose: () => void 
       <Form.Item name="password" label={t('Password')} rules={[{ required: true }]}>
         <Input.Password autoFocus={user !== null} autoComplete="new-password" />
       </Form.Item>
+      <RepeatPassword />
     </FormDialog>
   );
 }

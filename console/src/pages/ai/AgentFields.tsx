@@ -1,4 +1,5 @@
 import { Form, Radio } from 'antd';
+import { nameRule } from '../../components/nameRules';
 import { useTranslation } from '../../i18n';
 import { JsonField, RequiredText } from './fields';
 
@@ -6,7 +7,7 @@ export function AgentFields() {
   const { t } = useTranslation();
   return (
     <>
-      <RequiredText name="url" label="URL" />
+      <RequiredText name="url" label="URL" rules={[nameRule('endpointUrl', t)]} />
       <div className="ai-row">
         <RequiredText name="transport" label={t('Transport')} />
         <RequiredText name="protocolVersion" label={t('A2A protocol version')} />

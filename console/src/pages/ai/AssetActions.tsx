@@ -1,6 +1,7 @@
 import { App, AutoComplete, Button, Flex, Form } from 'antd';
 import { useState } from 'react';
 import {
+  assetSubject,
   changeStatus,
   deleteAsset,
   deleteAssetVersion,
@@ -10,8 +11,9 @@ import {
   type Asset,
   type AssetKey,
   type AssetVersion,
-  type PromptDetail,
 } from '../../api/assets';
+import { unlessChanged } from '../../api/versions';
+import { useSeen } from '../../components/changes/useSeen';
 import { explain } from '../../components/Failure';
 import { FormDialog } from '../../components/FormDialog';
 import { nameRule } from '../../components/nameRules';
@@ -20,7 +22,7 @@ import { plain } from '../../components/text';
 import { useAction } from '../../components/useAction';
 import { useConfirm } from '../../components/useConfirm';
 import { useTranslation } from '../../i18n';
-import { PromptDialog } from './PromptDialog';
+import { PromptDialog, type PromptBase } from './PromptDialog';
 import { useWriteAccess } from './useWriteAccess';
 
 interface Props {
@@ -35,14 +37,19 @@ export function AssetActions({ place, asset, shown: { version, status } }: Props
   const { message } = App.useApp();
   const run = useAction();
   const confirm = useConfirm();
-  const [base, setBase] = useState<PromptDetail>();
+  const [base, setBase] = useState<PromptBase>();
   const [isLabelling, setLabelling] = useState(false);
   if (useWriteAccess(place.kind) !== 'allowed') return null;
 
   const names = { name: plain(place.name), version: plain(version) };
   const isPublic = asset.switches?.scope === 'PUBLIC';
+  const write = (change: (seen: AssetKey) => Promise<unknown>) => () =>
+    unlessChanged(assetSubject(place), asset, () => change({ ...place, expectedDigest: asset.digest }));
   const edit = () =>
-    readPrompt(place, version).then(setBase, (error: unknown) => void message.error(explain(error, t)));
+    readPrompt(place, version).then(
+      (prompt) => setBase({ prompt, asset }),
+      (error: unknown) => void message.error(explain(error, t)),
+    );
   const publish = () =>
     confirm({
       title: t('Publish version {version} of {name}?', names),
@@ -50,7 +57,7 @@ export function AssetActions({ place, asset, shown: { version, status } }: Props
       button: 'Publish',
       done: 'Published',
       isDangerous: false,
-      change: () => changeStatus(place, 'submit', version),
+      change: write((seen) => changeStatus(seen, 'submit', version)),
     });
   const takeOffline = () =>
     confirm({
@@ -60,7 +67,7 @@ export function AssetActions({ place, asset, shown: { version, status } }: Props
       ),
       button: 'Take offline',
       done: 'Saved',
-      change: () => changeStatus(place, 'offline', version),
+      change: write((seen) => changeStatus(seen, 'offline', version)),
     });
   const makePublic = () =>
     confirm({
@@ -68,7 +75,7 @@ export function AssetActions({ place, asset, shown: { version, status } }: Props
       effect: t('If the public index is on, anybody can download the latest version without a login.'),
       button: 'Make public',
       done: 'Saved',
-      change: () => setScope(place, 'PUBLIC'),
+      change: write((seen) => setScope(seen, 'PUBLIC')),
     });
   const remove = (only?: string) =>
     confirm({
@@ -76,9 +83,9 @@ export function AssetActions({ place, asset, shown: { version, status } }: Props
       effect: only ? '' : t('Clients that synchronize it may delete their copies.'),
       button: 'Delete',
       done: 'Deleted',
-      change: () => (only ? deleteAssetVersion(place, only) : deleteAsset(place)),
+      change: write((seen) => (only ? deleteAssetVersion(seen, only) : deleteAsset(seen))),
     });
-  const save = (change: () => Promise<unknown>) => () => void run(change, 'Saved');
+  const save = (change: (seen: AssetKey) => Promise<unknown>) => () => void run(write(change), 'Saved');
 
   return (
     <Flex gap="small" wrap>
@@ -95,13 +102,13 @@ export function AssetActions({ place, asset, shown: { version, status } }: Props
         </>
       )}
       {status === 'offline' && (
-        <Button onClick={save(() => changeStatus(place, 'online', version))}>{t('Put online')}</Button>
+        <Button onClick={save((seen) => changeStatus(seen, 'online', version))}>{t('Put online')}</Button>
       )}
       {asset.switches?.enable === false && (
-        <Button onClick={save(() => changeStatus(place, 'online'))}>{t('Put the skill online')}</Button>
+        <Button onClick={save((seen) => changeStatus(seen, 'online'))}>{t('Put the skill online')}</Button>
       )}
       {asset.switches && (
-        <Button onClick={isPublic ? save(() => setScope(place, 'PRIVATE')) : makePublic}>
+        <Button onClick={isPublic ? save((seen) => setScope(seen, 'PRIVATE')) : makePublic}>
           {isPublic ? t('Make private') : t('Make public')}
         </Button>
       )}
@@ -113,37 +120,43 @@ export function AssetActions({ place, asset, shown: { version, status } }: Props
       <Button danger onClick={() => remove()}>
         {t('Delete all versions')}
       </Button>
-      {base && (
-        <PromptDialog
-          base={{ ...base, description: asset.description }}
-          draft={asset.versions.find((one) => one.status === 'draft')?.version}
-          onClose={() => setBase(undefined)}
-        />
-      )}
-      {isLabelling && (
-        <FormDialog<{ label: string }>
-          title={<InNamespace>{t('Move a label to version {version} of {name}', names)}</InNamespace>}
-          button="Save"
-          done="Saved"
-          change={({ label }) => moveLabel(place, label, version)}
-          onClose={() => setLabelling(false)}
-        >
-          <Form.Item
-            name="label"
-            label={t('Label')}
-            extra={t('Clients that ask for this label get this version. Without a label, they ask for latest.')}
-            rules={[{ required: true }, nameRule('config', t)]}
-          >
-            <AutoComplete
-              autoFocus
-              options={Object.entries(asset.labels).map(([value, now]) => ({
-                value,
-                label: plain(`${value} (${now})`),
-              }))}
-            />
-          </Form.Item>
-        </FormDialog>
-      )}
+      {base && <PromptDialog base={base} onClose={() => setBase(undefined)} />}
+      {isLabelling && <LabelDialog place={place} asset={asset} version={version} onClose={() => setLabelling(false)} />}
     </Flex>
+  );
+}
+
+function LabelDialog({
+  place,
+  asset: opened,
+  version,
+  onClose,
+}: Omit<Props, 'shown'> & { version: string; onClose: () => void }) {
+  const { t } = useTranslation();
+  const [asset, save] = useSeen(opened, assetSubject(place));
+  const names = { name: plain(place.name), version: plain(version) };
+  return (
+    <FormDialog<{ label: string }>
+      title={<InNamespace>{t('Move a label to version {version} of {name}', names)}</InNamespace>}
+      button="Save"
+      done="Saved"
+      change={({ label }) => save(() => moveLabel({ ...place, expectedDigest: asset.digest }, label, version))}
+      onClose={onClose}
+    >
+      <Form.Item
+        name="label"
+        label={t('Label')}
+        extra={t('Clients that ask for this label get this version. Without a label, they ask for latest.')}
+        rules={[{ required: true }, nameRule('config', t)]}
+      >
+        <AutoComplete
+          autoFocus
+          options={Object.entries(asset.labels).map(([value, now]) => ({
+            value,
+            label: plain(`${value} (${now})`),
+          }))}
+        />
+      </Form.Item>
+    </FormDialog>
   );
 }

@@ -1,5 +1,8 @@
-import { Form, Input, InputNumber, Radio } from 'antd';
+import { Form, Input, Radio } from 'antd';
 import { list, text, type Members } from '../../api/ai';
+import { nameRule } from '../../components/nameRules';
+import { NumberField } from '../../components/NumberField';
+import { PORTS } from '../../components/numbers';
 import { plain } from '../../components/text';
 import { useTranslation } from '../../i18n';
 import { RequiredText } from './fields';
@@ -38,10 +41,8 @@ export function EndpointFields({ server, isCopy }: { server: Members; isCopy: bo
         )}
         {source === 'address' && (
           <>
-            <RequiredText name="address" label={t('Host or IP')} />
-            <Form.Item name="port" label={t('Port')} rules={[{ required: true }]}>
-              <InputNumber min={1} max={65535} precision={0} controls={false} />
-            </Form.Item>
+            <RequiredText name="address" label={t('Host or IP')} rules={[nameRule('host', t)]} />
+            <NumberField name="port" label={t('Port')} range={PORTS} />
           </>
         )}
         {source === 'service' && (
@@ -51,7 +52,7 @@ export function EndpointFields({ server, isCopy }: { server: Members; isCopy: bo
           </>
         )}
       </div>
-      <Form.Item name="path" label={t('Path')}>
+      <Form.Item name="path" label={t('Path')} rules={[nameRule('path', t)]}>
         <Input />
       </Form.Item>
     </>

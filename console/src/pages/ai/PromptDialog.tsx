@@ -1,7 +1,17 @@
 import { Alert, Checkbox, Form, Input } from 'antd';
 import { useRef } from 'react';
-import { changeStatus, draftPrompt, listAssets, readAsset, type PromptDetail } from '../../api/assets';
+import {
+  changeStatus,
+  draftPrompt,
+  listAssets,
+  readAsset,
+  readPrompt,
+  type Asset,
+  type PromptDetail,
+} from '../../api/assets';
+import { NO_DIGEST, orNew, type Subject } from '../../api/versions';
 import { useScope } from '../../app/session';
+import { useSeen } from '../../components/changes/useSeen';
 import { FormDialog } from '../../components/FormDialog';
 import { nameRule, unusedRule } from '../../components/nameRules';
 import { InNamespace } from '../../components/NamespaceTag';
@@ -20,23 +30,52 @@ interface Values {
   publishes: boolean;
 }
 
+/** The version from which an edit starts, with the prompt that it belongs to. */
+export interface PromptBase {
+  prompt: PromptDetail;
+  asset: Asset;
+}
+
 interface Props {
-  /** The version to start from; absent for a new prompt. */
-  base?: PromptDetail & { description: string };
-  /** The number of the prompt's draft, which saving replaces. */
-  draft?: string | undefined;
+  /** Absent for a new prompt. */
+  base?: PromptBase;
   onClose: () => void;
 }
 
+const draftOf = (asset: Asset | undefined) => asset?.versions.find((one) => one.status === 'draft')?.version;
+
+/** The current version is the draft if there is one, because saving replaces the draft. */
+const promptSubject = (namespaceId: string, name: string, version: string): Subject<PromptBase> => ({
+  read: async () => {
+    const place = { kind: 'prompts', namespaceId, name } as const;
+    const asset = await readAsset(place);
+    return { asset, prompt: await readPrompt(place, draftOf(asset) ?? version) };
+  },
+  describe: ({ asset: { description, labels }, prompt: { version: number, status, template, variables } }) => ({
+    version: number,
+    status,
+    description,
+    labels,
+    template,
+    variables,
+  }),
+});
+
 /** Creates a prompt, edits its draft, or makes a new version from a published version. */
-export function PromptDialog({ base, draft, onClose }: Props) {
+export function PromptDialog({ base: opened, onClose }: Props) {
   const { t } = useTranslation();
   const { namespaceId } = useScope();
+  const subject = promptSubject(namespaceId, opened?.prompt.promptKey ?? '', opened?.prompt.version ?? '');
+  const [seen, saveSeen] = useSeen(opened ?? null, orNew(subject));
+  const base = seen && { ...seen.prompt, description: seen.asset.description };
+  const draft = draftOf(seen?.asset);
   const isDraft = base?.status === 'draft';
   // If publishing fails, the next attempt replaces the draft that this dialog has stored.
   const hasStored = useRef(false);
   const save = async ({ publishes, ...values }: Values) => {
-    const version = await draftPrompt({ ...values, namespaceId }, !!draft || hasStored.current);
+    const expectedDigest = hasStored.current ? undefined : (seen?.asset.digest ?? NO_DIGEST);
+    const write = () => draftPrompt({ ...values, namespaceId, expectedDigest }, !!draft || hasStored.current);
+    const version = await (seen ? saveSeen(write) : write());
     hasStored.current = true;
     const place = { kind: 'prompts', namespaceId, name: values.promptKey } as const;
     if (publishes) await changeStatus(place, 'submit', version);

@@ -1,7 +1,8 @@
 import { App, Button, Flex } from 'antd';
 import { useState } from 'react';
 import type { Entry, Kind } from '../../api/ai';
-import { deleteVersions, readVersion } from '../../api/aiEditing';
+import { deleteVersions, listVersions, readVersion, type Stored } from '../../api/aiEditing';
+import { unlessChanged } from '../../api/versions';
 import { useScope } from '../../app/session';
 import { explain } from '../../components/Failure';
 import { plain } from '../../components/text';
@@ -29,12 +30,14 @@ export function VersionActions({ kind, entry, version }: Props) {
   const key = { kind, namespaceId, id: entry.id };
   const names = { name: plain(entry.name), version: plain(version) };
   const newestOther = entry.versions.findLast((one) => one !== version);
-  const edit = (isCopy: boolean) =>
-    readVersion(key, version).then(
-      (stored) => setBase({ key, ...stored, isCopy }),
-      (error: unknown) => void message.error(explain(error, t)),
-    );
-  const deleteOne = (successor: string) =>
+  /** Reads the version first, because a write needs its digest. */
+  const withStored = (action: (stored: Stored) => void) => () =>
+    void readVersion(key, version).then(action, (error: unknown) => void message.error(explain(error, t)));
+  const edit = (isCopy: boolean) => withStored((stored) => setBase({ key, ...stored, isCopy }));
+  const subject = { read: () => listVersions(key), describe: (versions: string[]) => ({ versions }) };
+  const remove = (stored: Stored, only?: string) => () =>
+    unlessChanged(subject, entry.versions, () => deleteVersions(key, stored, only));
+  const deleteOne = (stored: Stored, successor: string) =>
     confirm({
       title: t('Delete version {version} of {name}?', names),
       effect:
@@ -43,9 +46,9 @@ export function VersionActions({ kind, entry, version }: Props) {
           : t('Clients can no longer get this version. The latest version stays the same.'),
       button: 'Delete',
       done: 'Deleted',
-      change: () => deleteVersions(key, version),
+      change: remove(stored, version),
     });
-  const deleteAll = () =>
+  const deleteAll = (stored: Stored) =>
     confirm({
       title: t('Delete {name} with all its versions?', names),
       effect: t('Clients can no longer get these versions: {versions}', {
@@ -53,18 +56,18 @@ export function VersionActions({ kind, entry, version }: Props) {
       }),
       button: 'Delete',
       done: 'Deleted',
-      change: () => deleteVersions(key),
+      change: remove(stored),
     });
   return (
     <Flex gap="small" wrap>
-      <Button onClick={() => edit(false)}>{t('Edit')}</Button>
-      <Button onClick={() => edit(true)}>{t('New version')}</Button>
+      <Button onClick={edit(false)}>{t('Edit')}</Button>
+      <Button onClick={edit(true)}>{t('New version')}</Button>
       {newestOther !== undefined && (
-        <Button danger onClick={() => deleteOne(newestOther)}>
+        <Button danger onClick={withStored((stored) => deleteOne(stored, newestOther))}>
           {t('Delete this version')}
         </Button>
       )}
-      <Button danger onClick={deleteAll}>
+      <Button danger onClick={withStored(deleteAll)}>
         {newestOther === undefined ? t('Delete') : t('Delete all versions')}
       </Button>
       {base && <VersionDialog kind={kind} base={base} latest={entry.latest} onClose={() => setBase(undefined)} />}

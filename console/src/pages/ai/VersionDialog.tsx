@@ -1,6 +1,8 @@
 import { Checkbox, Form, Input } from 'antd';
+import { useState } from 'react';
 import { listEntries, type Kind } from '../../api/ai';
 import { listVersions } from '../../api/aiEditing';
+import { unlessChanged } from '../../api/versions';
 import { useScope } from '../../app/session';
 import { FormDialog } from '../../components/FormDialog';
 import { nameRule, unusedRule } from '../../components/nameRules';
@@ -11,7 +13,7 @@ import { AgentFields } from './AgentFields';
 import { agentValues } from './agentValues';
 import './ai.css';
 import { RequiredText } from './fields';
-import { save, type Base, type Values } from './save';
+import { save, versionSubject, type Base, type Values } from './save';
 import { ServerFields } from './ServerFields';
 import { serverValues } from './serverValues';
 
@@ -24,9 +26,10 @@ interface Props {
 }
 
 /** Creates an MCP server or an agent, edits a version, or adds a version. */
-export function VersionDialog({ kind, base, latest = '', onClose }: Props) {
+export function VersionDialog({ kind, base: opened, latest = '', onClose }: Props) {
   const { t } = useTranslation();
   const { namespaceId } = useScope();
+  const [base, setBase] = useState(opened);
   const { document = {}, isCopy = false } = base ?? {};
   const isEdit = base !== undefined && !isCopy;
   const initial = kind === 'mcp' ? serverValues(document, isCopy) : agentValues(document);
@@ -38,6 +41,10 @@ export function VersionDialog({ kind, base, latest = '', onClose }: Props) {
   };
   const isVersionUsed = async (version: string) =>
     base?.isCopy === true && (await listVersions(base.key)).includes(version);
+  const change = (values: Values) => {
+    const write = () => save({ kind, namespaceId, base }, values);
+    return base ? unlessChanged(versionSubject(base), base, write, setBase) : write();
+  };
   const newTitle = kind === 'mcp' ? t('New MCP server') : t('New agent');
   const editTitle = t(isCopy ? 'New version based on {version}' : 'Edit version {version}', {
     version: plain(initial.version),
@@ -49,7 +56,7 @@ export function VersionDialog({ kind, base, latest = '', onClose }: Props) {
       button={isEdit ? 'Save' : 'Create'}
       done={isEdit ? 'Saved' : 'Created'}
       initialValues={{ ...initial, version: isCopy ? '' : initial.version || '1.0.0' }}
-      change={(values) => save({ kind, namespaceId, base }, values, t)}
+      change={change}
       onClose={onClose}
     >
       <div className="ai-row">

@@ -51,7 +51,7 @@ export function serverValues(server: Members, isCopy: boolean) {
 function endpointOf(values: ServerValues) {
   const { source, address, port, groupName, serviceName, scheme: transportProtocol } = values;
   if (source === 'address') {
-    const data = { address: address.trim(), port: text(port), transportProtocol };
+    const data = { address: address.trim(), port: text(port).trim(), transportProtocol };
     return { type: 'DIRECT', data };
   }
   const own = { groupName: OWN_GROUP, serviceName: `${values.name}::${values.version}` };

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { Spin } from 'antd';
 import type { Pair } from '../../api/compare';
-import { readConfig } from '../../api/configs';
+import { readStored } from '../../api/configs';
 import { useScope } from '../../app/session';
 import { labelOf } from '../../app/useAddressScope';
 import { Failure } from '../../components/Failure';
@@ -23,10 +23,10 @@ export function PairDifferences({ source, target, pair: { groupName, dataId } }:
   const { namespaces } = useScope();
   const { data, error, refetch } = useQuery({
     queryKey: ['configs', 'pair', source, target, groupName, dataId],
-    queryFn: () => Promise.all([target, source].map((namespaceId) => readConfig({ namespaceId, groupName, dataId }))),
+    queryFn: () => Promise.all([target, source].map((namespaceId) => readStored({ namespaceId, groupName, dataId }))),
   });
   if (!data) return error ? <Failure error={error} retry={() => void refetch()} /> : <Spin />;
-  const [before, after] = data;
+  const [before, after] = data.map((one) => one.current);
   return (
     <>
       <Masked names={{ groupName, dataId }}>

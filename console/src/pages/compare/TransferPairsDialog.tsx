@@ -3,6 +3,7 @@ import { Alert, Spin } from 'antd';
 import { useState } from 'react';
 import type { Pair } from '../../api/compare';
 import type { Edit } from '../../api/review';
+import { NO_DIGEST, unlessChanged } from '../../api/versions';
 import { useScope } from '../../app/session';
 import { labelOf } from '../../app/useAddressScope';
 import { Dialog } from '../../components/Dialog';
@@ -49,15 +50,24 @@ export function TransferPairsDialog({ source, target, pairs, onClose }: Props) {
   const removed = pairs.filter((one) => !one.source).length;
   const edits = included.map((one): Edit => {
     const [promotion, skipped] = [promotions?.get(placeOf(one)), skips[placeOf(one)]];
-    const baseMd5 = one.target?.md5 ?? '';
-    if (promotion && skipped && skipped.size > 0) return partialEdit(promotion, skipped, baseMd5);
+    const base = { baseDigest: one.targetDigest ?? NO_DIGEST };
+    if (promotion && skipped && skipped.size > 0) return { ...partialEdit(promotion, skipped), ...base };
     return {
       groupName: one.groupName,
       dataId: one.dataId,
-      baseMd5,
-      ...(one.source ? { from: source, fromMd5: one.source.md5 } : { remove: true }),
+      ...base,
+      ...(one.source ? { from: source, fromDigest: one.sourceDigest ?? NO_DIGEST } : { remove: true }),
     };
   });
+  const subject = {
+    read: () => inspect(source, target, pairs),
+    describe: (all: typeof promotions) =>
+      Object.fromEntries(
+        [...(all ?? [])].map(([place, one]) => [place, { source: one.source.content, target: one.target?.content }]),
+      ),
+  };
+  // After a refusal, the user chooses again from the current comparison.
+  const send = () => proposal.open(() => unlessChanged(subject, promotions, () => proposal.store(edits), onClose));
 
   return (
     <Dialog
@@ -73,7 +83,7 @@ export function TransferPairsDialog({ source, target, pairs, onClose }: Props) {
         disabled: !promotions || edits.length === 0 || Object.keys(skips).some(misplacedIn),
         danger: proposal.isDirect && removed > 0,
       }}
-      onOk={async () => (await proposal.send(edits)) && onClose()}
+      onOk={async () => (await send()) && onClose()}
       onCancel={onClose}
     >
       <p>{t('The selected changes from {name} are published together.', { name })}</p>

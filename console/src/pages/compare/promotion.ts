@@ -1,5 +1,5 @@
 import type { Pair } from '../../api/compare';
-import { readConfig } from '../../api/configs';
+import { readStored } from '../../api/configs';
 import type { Edit } from '../../api/review';
 import type { ConfigDetail } from '../../api/types';
 import { isSecret } from '../../app/secrets';
@@ -33,7 +33,7 @@ export const bringsContent = ({ source, target }: Pair): boolean => source !== u
 export async function inspect(from: string, to: string, pairs: Pair[]) {
   const inspected = pairs.filter((one) => bringsContent(one) && !isSecret(one));
   const entries = inspected.slice(0, INSPECTED_MAX).map(async ({ groupName, dataId }) => {
-    const read = (namespaceId: string) => readConfig({ namespaceId, groupName, dataId });
+    const read = async (namespaceId: string) => (await readStored({ namespaceId, groupName, dataId })).current;
     const [source, target] = await Promise.all([read(from), read(to)]);
     if (!source) return [];
     const lines = pairLines(target?.content, source.content);
@@ -54,12 +54,11 @@ export const resultOf = ({ source, target, lines }: Promotion, skipped: Readonly
   skipped.size === 0 ? source.content : joinLines(lines, skipped, (target ?? source).content);
 
 /** Returns the edit that promotes only some lines. An existing target keeps its other fields. */
-export function partialEdit(promotion: Promotion, skipped: ReadonlySet<number>, baseMd5: string): Edit {
+export function partialEdit(promotion: Promotion, skipped: ReadonlySet<number>): Edit {
   const { source, target } = promotion;
   return {
     groupName: source.groupName,
     dataId: source.dataId,
-    baseMd5,
     ...(target ? {} : fieldsOf(source)),
     content: resultOf(promotion, skipped),
   };

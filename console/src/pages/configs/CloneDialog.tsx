@@ -3,6 +3,7 @@ import { Form, Input, Spin } from 'antd';
 import { useState } from 'react';
 import { cloneConfigs, type ImportPolicy } from '../../api/configs';
 import type { ConfigSummary } from '../../api/types';
+import { unlessChanged } from '../../api/versions';
 import { useScope, useSession } from '../../app/session';
 import { isSecret } from '../../app/secrets';
 import { Failure } from '../../components/Failure';
@@ -14,8 +15,8 @@ import { DiffView } from '../../editor/DiffView';
 import { useTranslation } from '../../i18n';
 import { placeOf } from '../requests/places';
 import { useProposal } from '../requests/useProposal';
-import { editsOf, previewOf, readClones } from './clones';
-import { ImportPlan } from './ImportPlan';
+import { editsOf, readClones } from './clones';
+import { ImportPlan, isWritable, previewSubject } from './ImportPlan';
 import { TransferDialog } from './TransferDialog';
 
 interface Props {
@@ -52,12 +53,22 @@ export function CloneDialog({ configs, onClose }: Props) {
     namespaceId === own &&
     configs.some((one, i) => one.groupName === targets[i]?.groupName && one.dataId === targets[i].dataId);
   const isValid = !isOwnPlace && !groupProblem && !idProblem;
+  const cloning = {
+    namespaceId,
+    policy,
+    ids: configs.map((one) => one.id).join(),
+    groupName: group.trim() || undefined,
+    dataId: dataId.trim() || undefined,
+  };
   const { data, error, refetch } = useQuery({
-    queryKey: ['clones', configs, targets],
-    queryFn: isValid ? ({ signal }) => readClones(configs, targets, signal) : skipToken,
+    queryKey: ['clones', cloning],
+    queryFn: isValid ? ({ signal }) => readClones(cloning, configs, targets, signal) : skipToken,
+    // The preview must not change while the user reads it.
+    staleTime: Infinity,
     gcTime: 0,
   });
-  const [first] = data ?? [];
+  const [first] = data?.clones ?? [];
+  const subject = previewSubject(refetch);
 
   return (
     <TransferDialog
@@ -68,25 +79,29 @@ export function CloneDialog({ configs, onClose }: Props) {
       }
       button="Clone"
       now="Clone now"
+      canStop={false}
       policy={policy}
       onPolicy={setPolicy}
       proposal={proposal}
       transfer={
-        data && {
-          write: (run) => cloneConfigs(namespaceId, policy, targets, run, t),
-          propose: async () => proposal.store(editsOf(data, policy, t)),
-        }
+        isWritable(data)
+          ? {
+              write: () =>
+                unlessChanged(subject, data, () => cloneConfigs({ ...cloning, expectedDigest: data.digest })),
+              propose: () => unlessChanged(subject, data, async () => proposal.store(editsOf(data.clones, policy, t))),
+            }
+          : undefined
       }
       plan={
         <>
           {isOwnPlace && <p className="muted">{t('Choose another namespace, group or data ID.')}</p>}
           {error && <Failure error={error} retry={() => void refetch()} />}
           {isValid && !data && !error && <Spin />}
-          {data && <ImportPlan preview={previewOf(data, policy)} />}
-          {only && first?.there && (
+          {data && <ImportPlan preview={data} />}
+          {only && first?.there.current && (
             <Masked names={first.target}>
               <DiffView
-                before={first.there.content}
+                before={first.there.current.content}
                 after={first.source.content}
                 format={first.source.type}
                 captions={[t('Published now'), t('The clone')]}

@@ -2,11 +2,10 @@ import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { Alert, App, Button, Form, Input, Select } from 'antd';
 import { useState } from 'react';
 import { useNavigate } from 'react-router';
-import { publish, readConfig, releaseGray, releaseToTag } from '../../api/configs';
-import { ApiError } from '../../api/http';
-import type { ConfigDetail, ConfigKey, GrayRelease } from '../../api/types';
+import { baseOf, publish, readStored, releaseGray, releaseToTag } from '../../api/configs';
+import type { ConfigFields, ConfigKey, StoredConfig } from '../../api/types';
+import { isChanged as isRefusedAsChanged } from '../../api/versions';
 import { needsApproval, useScope, useSession } from '../../app/session';
-import { Dialog } from '../../components/Dialog';
 import { explain } from '../../components/Failure';
 import { Masked } from '../../components/Masked';
 import { errorOf, nameProblem } from '../../components/nameRules';
@@ -14,34 +13,34 @@ import { configPath } from '../../components/paths';
 import { SEPARATORS } from '../../components/text';
 import { useUrlState } from '../../components/useUrlState';
 import { CodeEditor } from '../../editor/CodeEditor';
-import { ConflictView } from '../../editor/ConflictView';
 import { FORMATS, formatOf } from '../../editor/names';
 import { useTranslation } from '../../i18n';
 import type { Proposal } from '../requests/useProposal';
+import { differing, fieldsOf } from './fields';
 import { GrayRule } from './GrayRule';
+import { JoinDialog, type Edited } from './JoinDialog';
 import { PendingRequests } from './PendingRequests';
 import { PublishDialog, type Audience } from './PublishDialog';
 import { useEdits } from './useEdits';
 import { useFollow } from './useFollow';
-
-/** Code of the interface for a content that is no longer the one that was to be replaced. */
-const CONFLICT = 20005;
 
 const TAKEN = 'This data ID exists in the group already. Open it from the list.';
 
 /** `line` is the line that a search has found. `gray` says that a gray release is being prepared. */
 const INITIAL = { line: 0, gray: false };
 
-interface Props {
+const TAGS_MAX = 5;
+
+interface Props extends StoredConfig {
   place: ConfigKey;
-  /** Version on the server; null for a new configuration. */
-  current: ConfigDetail | null;
-  grays: GrayRelease[];
   onShowGrays: () => void;
 }
 
+/** The draft and the stored version, as they were when the dialog of the publication opened. */
+type Preview = Edited & Pick<StoredConfig, 'digest'> & { exists: boolean };
+
 /** Edits and publishes a configuration. */
-export function ContentTab({ place, current, grays, onShowGrays }: Props) {
+export function ContentTab({ place, current, grays, digest, onShowGrays }: Props) {
   const { t } = useTranslation();
   const { canWrite } = useSession();
   const { message } = App.useApp();
@@ -52,58 +51,53 @@ export function ContentTab({ place, current, grays, onShowGrays }: Props) {
   const [{ line, gray }, setState] = useUrlState(INITIAL);
   const isGray = gray && !isReviewed && current !== null;
   const isNew = place.dataId === '';
-  const { shown, names, edits, base, stored, isChanged, isOld, change, discard } = useEdits(place, current);
-  const [isPublishing, setPublishing] = useState(false);
-  const [isMerging, setMerging] = useState(false);
+  const { shown, names, base, stored, isChanged, isOld, change, discard } = useEdits(place, current);
+  const [preview, setPreview] = useState<Preview | null>(null);
+  const [joined, setJoined] = useState<Edited | null>(null);
   const key = isNew ? { ...place, dataId: names.dataId.trim(), groupName: names.groupName.trim() } : place;
 
-  const publishToAll = () =>
-    current
-      ? publish(key, edits, {
-          replaces: edits.content === undefined ? undefined : base.md5 || null,
-        })
-      : publish(key, shown, { replaces: null });
+  const fieldsIn = (seen: Preview) => (seen.exists ? differing(seen.base, seen.ours) : seen.ours);
 
-  const release = (audience: Exclude<Audience, 'all'>) =>
-    'tag' in audience ? releaseToTag(key, audience.tag, shown.content) : releaseGray(key, audience, shown.content);
-
-  const join = async () => {
-    await queries.invalidateQueries({ queryKey: ['configs', 'one'] });
-    setPublishing(false);
-    setMerging(true);
+  const write = (seen: Preview, audience: Audience) => {
+    const target = baseOf(key, seen);
+    if (audience === 'all') return publish(target, fieldsIn(seen));
+    const { content } = seen.ours;
+    return 'tag' in audience ? releaseToTag(target, audience.tag, content) : releaseGray(target, audience, content);
   };
 
-  const propose = (proposal: Proposal) =>
+  /** Closes a refused preview, and shows what somebody else has changed since it opened. */
+  const showChange = async (seen: Preview) => {
+    await queries.invalidateQueries({ queryKey: ['configs'] });
+    setPreview(null);
+    if (isNew) void message.error(t(TAKEN));
+    else setJoined(seen);
+  };
+
+  const propose = (seen: Preview, proposal: Proposal) =>
     proposal.open(async () => {
       const { groupName, dataId } = key;
-      const fields = current ? { ...edits, baseMd5: base.md5 } : { ...shown, baseMd5: '' };
       try {
-        const request = await proposal.store([{ groupName, dataId, ...fields }]);
+        const request = await proposal.store([{ groupName, dataId, ...fieldsIn(seen), baseDigest: seen.digest }]);
         discard();
         return request;
       } catch (error) {
-        if (!(error instanceof ApiError && error.coded?.code === 'conflict')) throw error;
-        if (!isNew) await join();
-        throw isNew ? new Error(t(TAKEN)) : error;
+        if (!isRefusedAsChanged(error)) throw error;
+        await showChange(seen);
+        throw new Error('', { cause: error });
       }
     });
 
-  const send = async (audience: Audience): Promise<void> => {
+  const send = async (seen: Preview, audience: Audience): Promise<void> => {
     try {
-      await (audience === 'all' ? publishToAll() : release(audience));
+      await write(seen, audience);
     } catch (error) {
-      if (!(error instanceof ApiError && error.code === CONFLICT)) {
-        void message.error({ content: explain(error, t), duration: 6 });
-      } else if (isNew) {
-        void message.error(t(TAKEN));
-      } else {
-        await join();
-      }
+      if (isRefusedAsChanged(error)) await showChange(seen);
+      else void message.error({ content: explain(error, t), duration: 6 });
       return;
     }
     // Without the draft, the editor shows what it has of the server.
     await queries.invalidateQueries({ queryKey: ['configs'] });
-    setPublishing(false);
+    setPreview(null);
     if (gray) setState({ gray: false });
     if (audience === 'all') {
       discard();
@@ -117,22 +111,26 @@ export function ContentTab({ place, current, grays, onShowGrays }: Props) {
     }
   };
 
-  const merge = (content: string) => {
-    change({ content }, { base: stored });
-    setMerging(false);
+  const edited = { base, ours: shown, grays };
+  const join = (fields: ConfigFields) => {
+    change(fields, { base: stored });
+    setJoined(null);
   };
   const groupProblem = isNew ? nameProblem('config', key.groupName, t) : undefined;
   const isNamed = key.dataId !== '' && key.groupName !== '';
   const taken = useQuery({
     queryKey: ['configs', 'taken', key],
-    queryFn: () => readConfig(key),
-    enabled: isNew && isNamed && !isPublishing,
+    queryFn: () => readStored(key),
+    enabled: isNew && isNamed && !preview,
   });
-  const idProblem = isNew && taken.data ? t(TAKEN) : isNew ? nameProblem('config', key.dataId, t) : undefined;
-  const canPublish = isNamed && isChanged && !idProblem && !groupProblem;
+  const idProblem = isNew && taken.data?.current ? t(TAKEN) : isNew ? nameProblem('config', key.dataId, t) : undefined;
+  const tags = shown.configTags === '' ? [] : shown.configTags.split(',');
+  const hasManyTags = tags.length > TAGS_MAX && shown.configTags !== stored.configTags;
+  const canPublish = isNamed && isChanged && !idProblem && !groupProblem && !hasManyTags;
   const askPublish = () => {
-    if (isOld) setMerging(true);
-    else if (canPublish) setPublishing(true);
+    if (isOld) setJoined(edited);
+    // A new name may have gray releases without a main version.
+    else if (canPublish) setPreview({ ...edited, digest: taken.data?.digest ?? digest, exists: current !== null });
   };
 
   return (
@@ -172,13 +170,13 @@ export function ContentTab({ place, current, grays, onShowGrays }: Props) {
           }
         />
       )}
-      {isOld && !isPublishing && (
+      {isOld && !preview && (
         <Alert
           type="warning"
           showIcon
           className="gap-below"
-          title={t('Another content was published since you began.')}
-          action={<Button onClick={() => setMerging(true)}>{t('Compare and join')}</Button>}
+          title={t('Somebody has changed this configuration since you began.')}
+          action={<Button onClick={() => setJoined(edited)}>{t('Compare and join')}</Button>}
         />
       )}
       <Form layout="vertical" className="config-form" disabled={!canWrite}>
@@ -191,7 +189,9 @@ export function ContentTab({ place, current, grays, onShowGrays }: Props) {
                 value={names.dataId}
                 placeholder="application.yaml"
                 onChange={({ target }) =>
-                  change({ type: formatOf(target.value) }, { names: { ...names, dataId: target.value } })
+                  change(names.hasFormat ? {} : { type: formatOf(target.value) }, {
+                    names: { ...names, dataId: target.value },
+                  })
                 }
               />
             </Form.Item>
@@ -208,23 +208,26 @@ export function ContentTab({ place, current, grays, onShowGrays }: Props) {
           <Select
             id="format"
             value={shown.type}
-            onChange={(type) => change({ type })}
+            onChange={(type) => change({ type }, isNew ? { names: { ...names, hasFormat: true } } : {})}
             options={FORMATS.map((format) => ({ value: format, label: format.toUpperCase() }))}
           />
         </Form.Item>
         <Form.Item label={t('Application')} htmlFor="application">
           <Input id="application" value={shown.appName} onChange={({ target }) => change({ appName: target.value })} />
         </Form.Item>
-        <Form.Item label={t('Tags')} htmlFor="tags">
+        <Form.Item
+          label={t('Tags')}
+          htmlFor="tags"
+          {...errorOf(hasManyTags ? t('Use at most {count} tags.', { count: TAGS_MAX }) : undefined)}
+        >
           <Select
             id="tags"
             mode="tags"
-            maxCount={5}
             open={false}
             suffix={null}
             tokenSeparators={SEPARATORS}
-            value={shown.configTags === '' ? [] : shown.configTags.split(',')}
-            onChange={(tags: string[]) => change({ configTags: tags.join(',') })}
+            value={tags}
+            onChange={(next: string[]) => change({ configTags: next.join(',') })}
           />
         </Form.Item>
         <Form.Item label={t('Description')} htmlFor="description" className="long">
@@ -252,29 +255,27 @@ export function ContentTab({ place, current, grays, onShowGrays }: Props) {
           </Button>
         </div>
       )}
-      {isPublishing && (
+      {preview && (
         <PublishDialog
           place={key}
-          before={current && stored}
-          after={shown}
-          grays={grays}
+          before={preview.exists ? preview.base : null}
+          after={preview.ours}
+          grays={preview.grays}
           isGray={isGray}
-          onPublish={send}
-          onPropose={propose}
-          onClose={() => setPublishing(false)}
+          onPublish={(audience) => send(preview, audience)}
+          onPropose={(proposal) => propose(preview, proposal)}
+          onClose={() => setPreview(null)}
         />
       )}
-      {isMerging && (
-        <Dialog
-          width={1100}
-          footer={null}
-          title={t('Two people changed this configuration')}
-          onCancel={() => setMerging(false)}
-        >
-          <Masked names={place}>
-            <ConflictView base={base.content} theirs={stored.content} ours={shown.content} onMerged={merge} />
-          </Masked>
-        </Dialog>
+      {joined && (
+        <JoinDialog
+          place={place}
+          edited={joined}
+          theirs={current && fieldsOf(current)}
+          grays={grays}
+          onJoined={join}
+          onClose={() => setJoined(null)}
+        />
       )}
     </div>
   );

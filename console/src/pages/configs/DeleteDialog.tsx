@@ -1,19 +1,18 @@
-import { useQueryClient } from '@tanstack/react-query';
-import { Alert, Progress } from 'antd';
-import { useRef, useState } from 'react';
-import { removeConfigs } from '../../api/configs';
+import { readStored, removeConfigs } from '../../api/configs';
 import type { ConfigSummary } from '../../api/types';
 import { useScope } from '../../app/session';
+import { useSeen } from '../../components/changes/useSeen';
 import { Dialog } from '../../components/Dialog';
-import { explain } from '../../components/Failure';
 import { InNamespace } from '../../components/NamespaceTag';
 import { plain } from '../../components/text';
+import { clock } from '../../components/time';
+import { useAction } from '../../components/useAction';
 import { useTranslation } from '../../i18n';
+import { placeOf } from '../requests/places';
 import { RequestChoice } from '../requests/RequestChoice';
 import { useProposal } from '../requests/useProposal';
 import { AppsAffectedByChange } from './AffectedApps';
 
-const BATCH = 20;
 const SHOWN = 8;
 
 interface Props {
@@ -21,35 +20,44 @@ interface Props {
   onClose: () => void;
 }
 
-/** Removes configurations, some at a time, and shows how far it is. */
-export function DeleteDialog({ configs, onClose }: Props) {
+/** Returns the current rows of the configurations that still exist. */
+async function readAgain(configs: ConfigSummary[]): Promise<ConfigSummary[] | null> {
+  const rows = configs.map(async (one) => {
+    const { current, grays, digest } = await readStored(one);
+    return current ? [{ ...one, ...current, grayCount: grays.length, digest }] : [];
+  });
+  const found = (await Promise.all(rows)).flat();
+  return found.length > 0 ? found : null;
+}
+
+const describe = (configs: ConfigSummary[]) =>
+  Object.fromEntries(
+    configs.map(({ modifyTime, type, desc, appName, grayCount, ...name }) => [
+      placeOf(name),
+      { changed: clock(modifyTime), type, desc, appName, grayCount },
+    ]),
+  );
+
+/** Removes all selected configurations, or none of them. */
+export function DeleteDialog({ configs: selected, onClose }: Props) {
   const { t } = useTranslation();
-  const queries = useQueryClient();
+  const run = useAction();
   const { namespaceId } = useScope();
+  const [configs, save] = useSeen(selected, { read: () => readAgain(selected), describe });
   const proposal = useProposal(namespaceId, configs);
   const only = configs.length === 1 ? configs[0] : undefined;
-  const [done, setDone] = useState<number | null>(null);
-  const [failure, setFailure] = useState('');
-  const isCancelled = useRef(false);
 
-  const propose = () => proposal.send(configs.map(({ groupName, dataId }) => ({ groupName, dataId, remove: true })));
-  const remove = async () => {
-    setFailure('');
-    let removed = done ?? 0;
-    setDone(removed);
-    try {
-      while (removed < configs.length && !isCancelled.current) {
-        const batch = configs.slice(removed, removed + BATCH);
-        await removeConfigs(batch.map((one) => one.id));
-        removed += batch.length;
-        setDone(removed);
-      }
-      if (!isCancelled.current) onClose();
-    } catch (error) {
-      setFailure(explain(error, t));
-    }
-    await queries.invalidateQueries({ queryKey: ['configs'] });
-  };
+  const edits = configs.map(({ groupName, dataId, digest }) => ({
+    groupName,
+    dataId,
+    remove: true,
+    baseDigest: digest,
+  }));
+  const propose = () => proposal.open(() => save(() => proposal.store(edits)));
+  const remove = () =>
+    proposal.attempt.run(async () => {
+      if (await run(() => save(removeConfigs), 'Deleted')) onClose();
+    });
 
   return (
     <Dialog
@@ -59,15 +67,9 @@ export function DeleteDialog({ configs, onClose }: Props) {
         </InNamespace>
       }
       okText={t(proposal.button ?? 'Delete')}
-      okButtonProps={{
-        danger: proposal.isDirect,
-        loading: proposal.isBusy || (done !== null && failure === ''),
-      }}
+      okButtonProps={{ danger: proposal.isDirect, loading: proposal.isBusy }}
       onOk={proposal.isDirect ? remove : propose}
-      onCancel={() => {
-        isCancelled.current = true;
-        onClose();
-      }}
+      onCancel={onClose}
     >
       <p>
         {proposal.isDirect
@@ -97,9 +99,7 @@ export function DeleteDialog({ configs, onClose }: Props) {
           endsGrays={!proposal.isDirect}
         />
       )}
-      {(done === null || failure !== '') && <RequestChoice proposal={proposal} now="Delete now" />}
-      {done !== null && <Progress percent={Math.round((done / configs.length) * 100)} />}
-      {failure !== '' && <Alert type="error" title={failure} />}
+      <RequestChoice proposal={proposal} now="Delete now" />
     </Dialog>
   );
 }

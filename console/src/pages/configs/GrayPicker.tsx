@@ -1,12 +1,14 @@
 import { useQuery } from '@tanstack/react-query';
-import { Button, Checkbox, Form, Input, InputNumber, Space, Tag } from 'antd';
+import { Button, Checkbox, Form, Input, Space, Tag } from 'antd';
 import { useId } from 'react';
 import { listListeningClients } from '../../api/configs';
 import type { ConfigKey } from '../../api/types';
 import { explain } from '../../components/Failure';
+import { errorOf } from '../../components/nameRules';
+import { numberProblem } from '../../components/numbers';
 import { addressesIn, plain } from '../../components/text';
 import { useTranslation } from '../../i18n';
-import { reaches, type TypedClients } from './grayClients';
+import { PERCENTAGES, percentOf, reaches, type TypedClients } from './grayClients';
 
 const STEPS = [5, 25, 50, 100];
 const ASKED_CONFIGS = 10;
@@ -41,7 +43,7 @@ export function GrayPicker({ places, value, onChange }: Props) {
   });
   const chosen = addressesIn(value.addresses);
   const isWrong = chosen.length === 0 && value.addresses.trim() !== '';
-  const isReached = (ip: string) => reaches({ addresses: chosen, percent: value.percent }, ip);
+  const isReached = (ip: string) => reaches({ addresses: chosen, percent: percentOf(value) }, ip);
   const toggle = (ip: string) => {
     const next = chosen.includes(ip) ? chosen.filter((one) => one !== ip) : [...chosen, ip];
     onChange({ ...value, addresses: next.join(', ') });
@@ -77,20 +79,20 @@ export function GrayPicker({ places, value, onChange }: Props) {
       <Form.Item
         label={t('Percentage of all addresses')}
         htmlFor={`${id}-percent`}
+        {...errorOf(value.percent.trim() === '' ? undefined : numberProblem(value.percent, PERCENTAGES, t))}
         extra={t('A larger percentage keeps the clients of a smaller one. With few listeners, the share is rough.')}
       >
         <Space wrap size={4}>
-          <InputNumber
+          <Input
             id={`${id}-percent`}
-            min={1}
-            max={100}
-            precision={0}
+            className="number"
+            inputMode="numeric"
             suffix="%"
-            value={value.percent ?? null}
-            onChange={(percent) => onChange({ ...value, percent: percent ?? undefined })}
+            value={value.percent}
+            onChange={({ target }) => onChange({ ...value, percent: target.value })}
           />
           {STEPS.map((percent) => (
-            <Button key={percent} onClick={() => onChange({ ...value, percent })}>
+            <Button key={percent} onClick={() => onChange({ ...value, percent: String(percent) })}>
               {`${percent}%`}
             </Button>
           ))}

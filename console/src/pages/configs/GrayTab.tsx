@@ -2,10 +2,12 @@ import { useQuery } from '@tanstack/react-query';
 import { Button, Empty } from 'antd';
 import { useState } from 'react';
 import { Link } from 'react-router';
-import { endGrayRelease, releaseGray } from '../../api/configs';
+import { baseOf, configSubject, endGrayRelease, releaseGray } from '../../api/configs';
 import { listRequests, readRequest } from '../../api/review';
-import type { ConfigDetail, ConfigKey, GrayRelease } from '../../api/types';
+import type { ConfigKey, GrayRelease, StoredConfig } from '../../api/types';
+import { unlessChanged } from '../../api/versions';
 import { needsApproval, useScope, useSession } from '../../app/session';
+import { useSeen } from '../../components/changes/useSeen';
 import { configPath, requestPath } from '../../components/paths';
 import { Time } from '../../components/Time';
 import { useConfirm } from '../../components/useConfirm';
@@ -18,11 +20,13 @@ import { useFollow } from './useFollow';
 
 interface Props {
   place: ConfigKey;
-  current: ConfigDetail | null;
+  stored: StoredConfig;
+  release: GrayRelease;
 }
 
 /** Contents that only some clients receive. */
-export function GrayTab({ place, current, grays }: Props & { grays: GrayRelease[] }) {
+export function GrayTab({ place, ...stored }: StoredConfig & { place: ConfigKey }) {
+  const { current, grays } = stored;
   const { t } = useTranslation();
   const { canWrite } = useSession();
   const isReviewed = needsApproval(useScope(), place.namespaceId);
@@ -45,7 +49,7 @@ export function GrayTab({ place, current, grays }: Props & { grays: GrayRelease[
       </Empty>
     );
   }
-  return grays.map((release) => <Release key={release.name} place={place} current={current} release={release} />);
+  return grays.map((release) => <Release key={release.name} place={place} stored={stored} release={release} />);
 }
 
 /** Returns the waiting request that proposes the content of a gray release; null for none. */
@@ -60,7 +64,8 @@ async function findRequest({ namespaceId, groupName, dataId }: ConfigKey, releas
   );
 }
 
-function Release({ place, current, release }: Props & { release: GrayRelease }) {
+function Release({ place, stored, release }: Props) {
+  const { current } = stored;
   const { t } = useTranslation();
   const { canWrite, isAdmin, username } = useSession();
   const isReviewed = needsApproval(useScope(), place.namespaceId);
@@ -90,7 +95,8 @@ function Release({ place, current, release }: Props & { release: GrayRelease }) 
       ),
       button: 'End it',
       done: 'Ended',
-      change: () => endGrayRelease(place, release).then(follow),
+      change: () =>
+        unlessChanged(configSubject(place), stored, () => endGrayRelease(baseOf(place, stored), release)).then(follow),
     });
 
   return (
@@ -121,15 +127,20 @@ function Release({ place, current, release }: Props & { release: GrayRelease }) 
         <div className="card-body muted">{t('In a protected namespace, only an administrator can end it here.')}</div>
       )}
       <GrayDifferences names={place} current={current} release={release} />
-      {dialog === 'widen' && (
-        <GrayDialog
-          places={[place]}
-          rule={release.rule}
-          release={(clients) => releaseGray(place, clients)}
-          onClose={close}
-        />
-      )}
-      {dialog === 'promote' && <PromoteDialog place={place} current={current} release={release} onClose={close} />}
+      {dialog === 'widen' && <WidenDialog place={place} stored={stored} release={release} onClose={close} />}
+      {dialog === 'promote' && <PromoteDialog place={place} stored={stored} release={release} onClose={close} />}
     </section>
+  );
+}
+
+function WidenDialog({ place, stored, release, onClose }: Props & { onClose: () => void }) {
+  const [seen, save] = useSeen(stored, configSubject(place));
+  return (
+    <GrayDialog
+      places={[place]}
+      rule={(seen.grays.find((one) => one.name === release.name) ?? release).rule}
+      release={(clients) => save(() => releaseGray(baseOf(place, seen), clients))}
+      onClose={onClose}
+    />
   );
 }

@@ -3,7 +3,7 @@ import { Button, Tag } from 'antd';
 import { useState } from 'react';
 import { listVersions } from '../../api/configs';
 import { readEffects } from '../../api/review';
-import type { ConfigDetail, ConfigKey, GrayRelease, Version } from '../../api/types';
+import type { ConfigKey, StoredConfig, Version } from '../../api/types';
 import { useSession } from '../../app/session';
 import { DataTable } from '../../components/DataTable';
 import { UnseenNodes } from '../../components/Departures';
@@ -28,14 +28,12 @@ const OPERATIONS: Record<Version['operation'], { text: Text; color: string }> = 
 /** No event tells that a client has disconnected. */
 const EFFECTS_POLL_MILLIS = 4_000;
 
-interface Props {
+interface Props extends StoredConfig {
   place: ConfigKey;
-  current: ConfigDetail | null;
-  grays: GrayRelease[];
 }
 
 /** The versions of a configuration: what was published when, and by whom. */
-export function HistoryTab({ place, current, grays }: Props) {
+export function HistoryTab({ place, ...stored }: Props) {
   const { t } = useTranslation();
   const { canWrite } = useSession();
   const [paging, setPaging] = useState({ pageNo: 1, pageSize: 20 });
@@ -131,9 +129,7 @@ export function HistoryTab({ place, current, grays }: Props) {
       <UnseenNodes nodes={effects.data?.silentNodes ?? []} />
       {effects.error && <p className="muted">{t('The effect on clients cannot be shown now.')}</p>}
       {stories.error && <Failure error={stories.error} retry={() => void stories.refetch()} />}
-      {version && (
-        <VersionDialog place={place} current={current} grays={grays} version={version} onClose={() => setShown(null)} />
-      )}
+      {version && <VersionDialog place={place} stored={stored} version={version} onClose={() => setShown(null)} />}
     </>
   );
 }

@@ -4,12 +4,13 @@ import { Form, Spin, Upload } from 'antd';
 import { useState } from 'react';
 import { importConfigs, previewImport, type ImportPolicy } from '../../api/configs';
 import { importAsRequest } from '../../api/review';
+import { unlessChanged } from '../../api/versions';
 import { useScope } from '../../app/session';
 import { Failure } from '../../components/Failure';
 import { InNamespace } from '../../components/NamespaceTag';
 import { useTranslation } from '../../i18n';
 import { useProposal } from '../requests/useProposal';
-import { ImportPlan } from './ImportPlan';
+import { ImportPlan, isWritable, previewSubject } from './ImportPlan';
 import { TransferDialog } from './TransferDialog';
 
 /** Imports the ZIP file of an export, also of a Nacos server, after showing what that will do. */
@@ -22,25 +23,29 @@ export function ImportDialog({ onClose }: { onClose: () => void }) {
   const { data, error, refetch } = useQuery({
     queryKey: ['preview', namespaceId, file?.uid, policy],
     queryFn: file ? ({ signal }) => previewImport(file, namespaceId, policy, signal) : skipToken,
-    // Each look sends the whole file.
+    // Each look sends the whole file, and the preview must not change while the user reads it.
     staleTime: Infinity,
     gcTime: 0,
   });
   const { note, attempt } = proposal;
+  const subject = previewSubject(refetch);
+  const target = { namespaceId, policy, expectedDigest: data?.digest };
 
   return (
     <TransferDialog
       title={<InNamespace>{t('Import into')}</InNamespace>}
       button="Import"
       now="Import now"
+      canStop
       policy={policy}
       onPolicy={setPolicy}
       proposal={proposal}
       transfer={
-        file && data && data.refusal === undefined
+        file && isWritable(data)
           ? {
-              write: (run) => importConfigs(file, namespaceId, policy, run),
-              propose: () => importAsRequest(file, { namespaceId, policy, note, force: attempt.force }),
+              write: (run) => unlessChanged(subject, data, () => importConfigs(file, target, run)),
+              propose: () =>
+                unlessChanged(subject, data, () => importAsRequest(file, { ...target, note, force: attempt.force })),
             }
           : undefined
       }

@@ -1,5 +1,6 @@
 import { Alert, Tag } from 'antd';
 import type { ImportAction, ImportPreview } from '../../api/types';
+import type { Subject } from '../../api/versions';
 import { plain } from '../../components/text';
 import { useTranslation, type Text } from '../../i18n';
 import { Remarks } from './TransferResult';
@@ -16,6 +17,17 @@ const ACTIONS: Record<ImportAction, { text: Text; color: string }> = {
 };
 
 const SHOWN = 200;
+
+/** Returns the subject of a dialog that writes what its preview shows. */
+export const previewSubject = (
+  refetch: () => Promise<{ data: ImportPreview | undefined }>,
+): Subject<ImportPreview> => ({
+  read: async () => (await refetch()).data ?? null,
+  describe: ({ items }) => Object.fromEntries(items.map((one) => [`${one.groupName}/${one.dataId}`, one.action])),
+});
+
+export const isWritable = (preview: ImportPreview | undefined): preview is ImportPreview =>
+  preview !== undefined && preview.refusal === undefined && preview.counts.stop === 0;
 
 /** Shows what an import or a clone would do. */
 export function ImportPlan({ preview }: { preview: ImportPreview }) {

@@ -1,7 +1,8 @@
 import { useState } from 'react';
-import { promoteGray } from '../../api/configs';
+import { baseOf, configSubject, promoteGray } from '../../api/configs';
 import { ApiError } from '../../api/http';
-import type { ConfigDetail, ConfigKey, GrayRelease } from '../../api/types';
+import type { ConfigKey, GrayRelease, StoredConfig } from '../../api/types';
+import { useSeen } from '../../components/changes/useSeen';
 import { Dialog } from '../../components/Dialog';
 import { InNamespace } from '../../components/NamespaceTag';
 import { useAction } from '../../components/useAction';
@@ -15,15 +16,16 @@ import { useFollow } from './useFollow';
 
 interface Props {
   place: ConfigKey;
-  current: ConfigDetail | null;
+  stored: StoredConfig;
   release: GrayRelease;
   onClose: () => void;
 }
 
 /** Makes a gray release the content of all clients. */
-export function PromoteDialog({ place, current, release: latest, onClose }: Props) {
-  // A live update must not swap the content between the user's look and click.
-  const [release, setRelease] = useState(latest);
+export function PromoteDialog({ place, stored, release: opened, onClose }: Props) {
+  const [seen, save] = useSeen(stored, configSubject(place));
+  const { current } = seen;
+  const release = seen.grays.find((one) => one.name === opened.name) ?? opened;
   const { t } = useTranslation();
   const run = useAction();
   const [, follow] = useFollow();
@@ -36,15 +38,9 @@ export function PromoteDialog({ place, current, release: latest, onClose }: Prop
 
   const promote = async () => {
     try {
-      await promoteGray(place, release, undoes);
+      await save(() => promoteGray(baseOf(place, seen), release, undoes));
     } catch (error) {
       if (error instanceof ApiError && error.coded?.values['topic'] === 'overtaken') setWarned(true);
-      if (error instanceof ApiError && error.status === 409 && latest.md5 !== release.md5) {
-        setRelease(latest);
-        throw new Error(t('The gray release has changed meanwhile. Look at it again.'), {
-          cause: error,
-        });
-      }
       throw error;
     }
     follow();
@@ -52,8 +48,8 @@ export function PromoteDialog({ place, current, release: latest, onClose }: Prop
   const send = async () => {
     if (!proposal.isDirect) {
       const { groupName, dataId } = place;
-      const baseMd5 = current?.md5 ?? '';
-      await proposal.send([{ groupName, dataId, content: release.content, baseMd5 }]);
+      const edit = { groupName, dataId, content: release.content, baseDigest: seen.digest };
+      await proposal.open(() => save(() => proposal.store([edit])));
       return;
     }
     setBusy(true);

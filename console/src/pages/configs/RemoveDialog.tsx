@@ -1,8 +1,9 @@
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { useNavigate } from 'react-router';
-import { listListeningClients, removeConfig } from '../../api/configs';
-import type { ConfigKey } from '../../api/types';
+import { configSubject, listListeningClients, removeConfigs } from '../../api/configs';
+import type { ConfigKey, StoredConfig } from '../../api/types';
+import { useSeen } from '../../components/changes/useSeen';
 import { Dialog } from '../../components/Dialog';
 import { InNamespace } from '../../components/NamespaceTag';
 import { listPath } from '../../components/paths';
@@ -15,19 +16,18 @@ import { AppsAffectedByChange } from './AffectedApps';
 
 interface Props {
   place: ConfigKey;
-  md5: string;
-  hasGrays: boolean;
+  stored: StoredConfig;
   onClose: () => void;
 }
 
 /** Deletes the configuration of the page, and says first how many clients listen to it. */
-export function RemoveDialog({ place, md5, hasGrays, onClose }: Props) {
+export function RemoveDialog({ place, stored, onClose }: Props) {
   const { t } = useTranslation();
   const run = useAction();
   const navigate = useNavigate();
   const proposal = useProposal(place.namespaceId, [place]);
   const [isBusy, setBusy] = useState(false);
-  const [baseMd5] = useState(md5);
+  const [{ current, grays, digest }, save] = useSeen(stored, configSubject(place));
   const listeners = useQuery({
     queryKey: ['configs', 'listeners', place, 'count'],
     queryFn: () => listListeningClients(place, 1, 1),
@@ -37,12 +37,17 @@ export function RemoveDialog({ place, md5, hasGrays, onClose }: Props) {
 
   const remove = async () => {
     const { namespaceId, groupName, dataId } = place;
+    if (!current) return;
     if (!proposal.isDirect) {
-      await proposal.send([{ groupName, dataId, remove: true, baseMd5 }]);
+      await proposal.open(() => save(() => proposal.store([{ groupName, dataId, remove: true, baseDigest: digest }])));
       return;
     }
     setBusy(true);
-    await run(() => removeConfig(place).then(() => navigate(listPath('/configs', namespaceId))), 'Deleted');
+    await run(
+      () =>
+        save(() => removeConfigs([{ id: current.id, digest }])).then(() => navigate(listPath('/configs', namespaceId))),
+      'Deleted',
+    );
     setBusy(false);
   };
 
@@ -50,7 +55,7 @@ export function RemoveDialog({ place, md5, hasGrays, onClose }: Props) {
     <Dialog
       title={<InNamespace>{t('Delete {name}?', { name: plain(place.dataId) })}</InNamespace>}
       okText={t(proposal.button ?? 'Delete')}
-      okButtonProps={{ danger: proposal.isDirect, loading: isBusy || proposal.isBusy }}
+      okButtonProps={{ danger: proposal.isDirect, disabled: !current, loading: isBusy || proposal.isBusy }}
       onOk={remove}
       onCancel={onClose}
     >
@@ -60,7 +65,7 @@ export function RemoveDialog({ place, md5, hasGrays, onClose }: Props) {
               count,
             })
           : t('Nothing is deleted until the request is published. The history stays.')}{' '}
-        {hasGrays &&
+        {grays.length > 0 &&
           t(
             'A direct deletion keeps the gray releases, so their clients keep their content. A change request also ends them.',
           )}

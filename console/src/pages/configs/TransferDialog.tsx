@@ -4,6 +4,7 @@ import { useState, type ReactNode } from 'react';
 import type { ImportPolicy, Run } from '../../api/configs';
 import type { RequestSummary } from '../../api/review';
 import type { ImportResult } from '../../api/types';
+import { useShowChange } from '../../components/changes/useShowChange';
 import { Dialog } from '../../components/Dialog';
 import { explain } from '../../components/Failure';
 import { useTranslation, type Text } from '../../i18n';
@@ -26,6 +27,8 @@ interface Props {
         propose: () => Promise<RequestSummary | null | undefined>;
       }
     | undefined;
+  /** Whether the user can stop the writing. */
+  canStop: boolean;
   /** Preview of the transfer. */
   plan?: ReactNode;
   onClose: () => void;
@@ -37,9 +40,10 @@ interface Props {
  * To cancel it stops the writing; what was written stays. It can make a change request instead.
  */
 export function TransferDialog(props: Props) {
-  const { title, button, now, policy, onPolicy, proposal, transfer, plan, onClose, children } = props;
+  const { title, button, now, policy, onPolicy, proposal, transfer, plan, canStop, onClose, children } = props;
   const { t } = useTranslation();
   const queries = useQueryClient();
+  const showChange = useShowChange();
   const [running, setRunning] = useState<AbortController | null>(null);
   const [progress, setProgress] = useState({ written: 0, total: 0 });
   const isStopped = running === null && progress.total > 0;
@@ -60,7 +64,7 @@ export function TransferDialog(props: Props) {
     try {
       setResult(await transfer.write({ signal: abort.signal, onProgress }));
     } catch (error) {
-      if (!abort.signal.aborted) setFailure(explain(error, t));
+      if (!abort.signal.aborted && !showChange(error)) setFailure(explain(error, t));
     }
     setRunning(null);
     await queries.invalidateQueries({ queryKey: ['configs'] });
@@ -87,6 +91,7 @@ export function TransferDialog(props: Props) {
       okText={t(proposal.button ?? button)}
       okButtonProps={{ disabled: !transfer, loading: running !== null || proposal.isBusy }}
       cancelText={running ? t('Stop') : t('Cancel')}
+      cancelButtonProps={{ disabled: running !== null && !canStop }}
       onOk={start}
       onCancel={() => (running ? running.abort() : onClose())}
     >

@@ -5,7 +5,7 @@ import { useTranslation, type Text } from '../../i18n';
 
 /** Policies for configurations that exist already; the values are those of the interface. */
 export const POLICIES: { value: string; text: Text }[] = [
-  { value: 'ABORT', text: 'Stop at the first that exists' },
+  { value: 'ABORT', text: 'Write nothing if one exists' },
   { value: 'SKIP', text: 'Keep those that exist' },
   { value: 'OVERWRITE', text: 'Replace those that exist' },
 ];

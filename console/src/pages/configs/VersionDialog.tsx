@@ -1,8 +1,9 @@
 import { useQuery } from '@tanstack/react-query';
 import { Alert, Button } from 'antd';
-import { publish, readVersion } from '../../api/configs';
-import type { ConfigDetail, ConfigFields, ConfigKey, GrayRelease, Version } from '../../api/types';
+import { baseOf, configSubject, publish, readVersion } from '../../api/configs';
+import type { ConfigFields, ConfigKey, StoredConfig, Version } from '../../api/types';
 import { useSession } from '../../app/session';
+import { useSeen } from '../../components/changes/useSeen';
 import { Dialog } from '../../components/Dialog';
 import { Failure } from '../../components/Failure';
 import { Masked } from '../../components/Masked';
@@ -19,36 +20,37 @@ import { FieldChanges } from './FieldChanges';
 import { differing, fieldsOf } from './fields';
 import { useFollow } from './useFollow';
 
-/** Fields of a version where none were given, or where the tables of an old Nacos have no column. */
+/** The fields that a gray release lacks, or for which the tables of an old Nacos have no column. */
 const UNSAID: ConfigFields = { content: '', type: 'text', desc: '', appName: '', configTags: '' };
 
 interface Props {
   place: ConfigKey;
-  current: ConfigDetail | null;
-  grays: GrayRelease[];
+  stored: StoredConfig;
   version: Version;
   onClose: () => void;
 }
 
 /** Compares a version with what is published now, and publishes it again. */
-export function VersionDialog({ place, current, grays, version, onClose }: Props) {
+export function VersionDialog({ place, stored, version, onClose }: Props) {
   const { t } = useTranslation();
   const { canWrite } = useSession();
   const run = useAction();
   const [, follow] = useFollow();
   const proposal = useProposal(place.namespaceId, [place]);
+  const [{ current, grays, digest }, save] = useSeen(stored, configSubject(place));
   const { row, gray } = version;
   const former = useQuery({
     queryKey: ['version', place, row],
     queryFn: () => readVersion(place, row ?? ''),
-    select: ({ hasDataKey, ...fields }) => ({ hasDataKey, fields }),
+    select: ({ hasDataKey, hasMetadata, ...fields }) => ({
+      hasDataKey,
+      fields: hasMetadata && !gray ? fields : differing(UNSAID, fields),
+    }),
     enabled: row !== undefined,
   });
   const now = current && fieldsOf(current);
   const live = gray ? grays.find((one) => one.name === gray.name) : current;
-  const said = former.data
-    ? differing(UNSAID, former.data.fields)
-    : live && row === undefined && { content: live.content };
+  const said = former.data ? former.data.fields : live && row === undefined && { content: live.content };
   const restored = said ? { ...(now ?? UNSAID), ...said } : undefined;
   const isSame = now && restored && Object.keys(differing(now, restored)).length === 0;
   // A request has no way to name the history row that has the key of an encrypted content.
@@ -61,11 +63,10 @@ export function VersionDialog({ place, current, grays, version, onClose }: Props
     const fields = now ? differing(now, restored) : restored;
     if (!proposal.isDirect) {
       const { groupName, dataId } = place;
-      await proposal.send([{ groupName, dataId, ...fields, baseMd5: current?.md5 ?? '' }]);
+      await proposal.open(() => save(() => proposal.store([{ groupName, dataId, ...fields, baseDigest: digest }])));
       return;
     }
-    const replaces = current?.md5 ?? null;
-    const change = () => publish(place, fields, { replaces, row }).then(follow);
+    const change = () => save(() => publish(baseOf(place, { digest }), fields, row)).then(follow);
     if (await run(change, current ? 'Rolled back' : 'Restored')) onClose();
   };
   const direct = current ? 'Roll back to this version' : 'Restore this version';

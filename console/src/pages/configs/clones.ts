@@ -1,64 +1,46 @@
-import { readConfig, type ImportPolicy } from '../../api/configs';
+import { previewClone, readStored, type Cloning, type ImportPolicy } from '../../api/configs';
 import type { Edit } from '../../api/review';
-import type { ConfigDetail, ConfigKey, ImportAction, ImportPreview } from '../../api/types';
+import type { ConfigDetail, ConfigKey, StoredConfig } from '../../api/types';
 import type { Translate } from '../../i18n';
-import { differing, fieldsOf } from './fields';
+import { fieldsOf } from './fields';
 
 /** A configuration to clone, and what its target has now. */
 export interface Clone {
   source: ConfigDetail;
+  sourceDigest: string;
   target: ConfigKey;
-  there: ConfigDetail | null;
+  there: StoredConfig;
 }
 
 const TYPING_MILLIS = 250;
 
-const keyOf = ({ namespaceId, groupName, dataId }: ConfigKey) => ({ namespaceId, groupName, dataId });
-
-/** Reads both sides. A source that has been deleted meanwhile is left out. */
-export async function readClones(sources: ConfigKey[], targets: ConfigKey[], signal: AbortSignal): Promise<Clone[]> {
+/** Returns the server's preview, and both sides of each clone. A source that was deleted meanwhile is left out. */
+export async function readClones(cloning: Cloning, sources: ConfigKey[], targets: ConfigKey[], signal: AbortSignal) {
   // Waits a moment, because the next keystroke changes the targets again.
   await new Promise((resolve) => setTimeout(resolve, TYPING_MILLIS));
   signal.throwIfAborted();
-  const read = (keys: ConfigKey[]) => Promise.all(keys.map((key) => readConfig(keyOf(key))));
+  // The preview comes first, so that its digest is never newer than the contents that the user sees.
+  const preview = await previewClone(cloning, signal);
+  const read = (keys: ConfigKey[]) => Promise.all(keys.map(readStored));
   const [found, existing] = await Promise.all([read(sources), read(targets)]);
-  return targets.flatMap((target, i) => {
-    const source = found[i];
-    return source ? [{ source, target: keyOf(target), there: existing[i] ?? null }] : [];
+  const clones = targets.flatMap((target, i): Clone[] => {
+    const [from, there] = [found[i], existing[i]];
+    return from?.current && there ? [{ source: from.current, sourceDigest: from.digest, target, there }] : [];
   });
-}
-
-/** Returns what cloning would do, in the form of an import's preview. */
-export function previewOf(clones: Clone[], policy: ImportPolicy): ImportPreview {
-  const stop = policy === 'ABORT' ? clones.findIndex((one) => one.there) : -1;
-  const actionOf = ({ source, there }: Clone, index: number): ImportAction => {
-    if (stop >= 0 && index >= stop) return index === stop ? 'stop' : 'unreached';
-    if (!there) return 'create';
-    if (policy === 'SKIP') return 'skip';
-    const isEqual = Object.keys(differing(fieldsOf(there), fieldsOf(source))).length === 0;
-    return isEqual ? 'unchanged' : 'overwrite';
-  };
-  const counts = { create: 0, overwrite: 0, unchanged: 0, skip: 0, stop: 0, unreached: 0, refuse: 0 };
-  const items = clones.map((one, index) => ({ ...one.target, action: actionOf(one, index) }));
-  for (const { action } of items) counts[action]++;
-  return { counts, items };
+  return { ...preview, clones };
 }
 
 /** Returns the edits of a change request that clones the configurations. */
 export function editsOf(clones: Clone[], policy: ImportPolicy, t: Translate): Edit[] {
-  const name = clones.find((one) => one.there)?.target.dataId;
-  if (name !== undefined && policy === 'ABORT') {
-    throw new Error(t('{name} exists there already. Choose to keep or replace those that exist.', { name }));
-  }
-  const written = clones.filter((one) => !one.there || policy !== 'SKIP');
+  const written = clones.filter((one) => !one.there.current || policy !== 'SKIP');
   if (written.length === 0) throw new Error(t('All of them exist there already.'));
-  return written.map(({ source, target: { groupName, dataId }, there }) => ({
+  return written.map(({ source, sourceDigest, target: { groupName, dataId }, there }) => ({
     groupName,
     dataId,
-    baseMd5: there?.md5 ?? '',
+    baseDigest: there.digest,
     // The server can copy only a configuration with the same name.
     ...(source.groupName === groupName && source.dataId === dataId
-      ? { from: source.namespaceId || 'public' }
-      : { ...fieldsOf(source), encryptedDataKey: source.encryptedDataKey ?? '' }),
+      ? { from: source.namespaceId || 'public', fromDigest: sourceDigest }
+      : { ...fieldsOf(source), encryptedDataKey: source.encryptedDataKey }),
   }));
 }

@@ -3,9 +3,9 @@ import type { ConfigDetail, ConfigFields } from '../../api/types';
 export const fieldsOf = (config: ConfigDetail): ConfigFields => ({
   content: config.content,
   type: config.type,
-  desc: config.desc ?? '',
-  appName: config.appName ?? '',
-  configTags: config.configTags ?? '',
+  desc: config.desc,
+  appName: config.appName,
+  configTags: config.configTags,
 });
 
 /** Returns the fields that differ from those before. */

@@ -14,7 +14,8 @@ test('an address is reached in every spelling', () => {
 });
 
 test('a mistyped address is not dropped in favour of the percentage', () => {
-  expect(clientsOf({ addresses: 'shop', percent: 10 })).toBeNull();
+  expect(clientsOf({ addresses: 'shop', percent: '10' })).toBeNull();
+  expect(clientsOf({ addresses: '10.0.0.5', percent: '150' })).toBeNull();
   expect(clientsOf(typedOf(''))).toBeNull();
   expect(clientsOf(typedOf('10.0.0.5,::1,5%'))).toEqual(parseRule('10.0.0.5,::1,5%'));
 });

@@ -1,11 +1,18 @@
 import type { GrayClients, GrayRelease, ListeningClient } from '../../api/types';
+import { isInRange, type Range } from '../../components/numbers';
 import { addressesIn } from '../../components/text';
 
 /** The clients of a gray release while they are being chosen. */
 export interface TypedClients {
   addresses: string;
-  percent: number | undefined;
+  percent: string;
 }
+
+export const PERCENTAGES: Range = { min: 1, max: 100 };
+
+/** Returns undefined for an empty or invalid percentage. */
+export const percentOf = ({ percent }: TypedClients): number | undefined =>
+  isInRange(percent, PERCENTAGES) ? Number(percent) : undefined;
 
 const PERCENTAGE = /^(100|[1-9]\d?)%$/;
 
@@ -21,11 +28,14 @@ export function parseRule(rule: string): GrayClients {
 
 export function typedOf(rule: string): TypedClients {
   const { addresses, percent } = parseRule(rule);
-  return { addresses: addresses.join(', '), percent };
+  return { addresses: addresses.join(', '), percent: String(percent ?? '') };
 }
 
-/** Returns null while nobody is chosen, or something is no address. */
-export function clientsOf({ addresses: typed, percent }: TypedClients): GrayClients | null {
+/** Returns null while nobody is chosen, or a value is invalid. */
+export function clientsOf(clients: TypedClients): GrayClients | null {
+  const typed = clients.addresses;
+  const percent = percentOf(clients);
+  if (percent === undefined && clients.percent.trim() !== '') return null;
   const addresses = addressesIn(typed);
   const isIncomplete = addresses.length === 0 && (typed.trim() !== '' || percent === undefined);
   return isIncomplete ? null : { addresses, percent };

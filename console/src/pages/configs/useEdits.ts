@@ -4,7 +4,7 @@ import { draftOf, setDraft, useDraft, type Draft } from '../../app/drafts';
 import { formatOf } from '../../editor/names';
 import { differing, fieldsOf } from './fields';
 
-const NO_NAMES = { dataId: '', groupName: 'DEFAULT_GROUP' };
+const NO_NAMES: NonNullable<Draft['names']> = { dataId: '', groupName: 'DEFAULT_GROUP' };
 
 /**
  * Returns a configuration as the server has it, with what was typed over it.
@@ -25,8 +25,11 @@ export function useEdits(place: ConfigKey, current: ConfigDetail | null) {
     : { ...(draft?.base ?? empty), md5: '' };
   const edits = differing(stored, draft?.edits ?? {});
   const isChanged = Object.keys(edits).length > 0 || (draft?.names?.dataId ?? '') !== '';
-  // Only a changed content has to be joined with that of others.
-  const base = draft && edits.content !== undefined ? draft.base : stored;
+  // Only an edited field has to be joined with the changes of others. Any other field follows the server.
+  const edited = Object.keys(edits) as (keyof ConfigFields)[];
+  const base = { ...stored, ...Object.fromEntries(edited.map((field) => [field, draft?.base[field]])) };
+  const isDeleted = current === null && isChanged && (draft?.base.md5 ?? '') !== '';
+  if (isDeleted) base.md5 = draft?.base.md5 ?? '';
 
   // Nothing is left of a draft that was undone, or whose publication has arrived after all.
   const isSpent = draft !== undefined && !isChanged && draft.names === undefined;
@@ -51,8 +54,8 @@ export function useEdits(place: ConfigKey, current: ConfigDetail | null) {
     base,
     stored,
     isChanged,
-    /** Whether another content was published since the editing began. */
-    isOld: current !== null && base.md5 !== current.md5,
+    /** Whether somebody has changed an edited field, or deleted the configuration, since the editing began. */
+    isOld: isDeleted || edited.some((field) => base[field] !== stored[field]),
     change,
     discard: () => setDraft(place, undefined),
   };

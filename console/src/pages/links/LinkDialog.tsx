@@ -1,6 +1,10 @@
 import { Alert, Button, Form } from 'antd';
 import { useId, useState } from 'react';
 import { addLink, changeLink, previewLink, type LinkOptions, type LinkValues, type Preview } from '../../api/links';
+import { orNew } from '../../api/versions';
+import { useRebase } from '../../components/changes/useRebase';
+import { useSeen } from '../../components/changes/useSeen';
+import { useShowChange } from '../../components/changes/useShowChange';
 import { Dialog } from '../../components/Dialog';
 import { explain } from '../../components/Failure';
 import { plain } from '../../components/text';
@@ -9,11 +13,15 @@ import { useRiskyChange } from '../../components/useRiskyChange';
 import { useTranslation, type Text } from '../../i18n';
 import { LinkFields } from './LinkFields';
 import { LinkPreview } from './LinkPreview';
-import { requestOf, valuesOf, type Values } from './values';
+import { linkSubject, requestOf, valuesOf, type Values } from './values';
 
 /** Changes a link. If there is no link, it shows a preview first and then adds the link. */
-export function LinkDialog({ old, onClose }: { old: LinkOptions | null; onClose: () => void }) {
+export function LinkDialog({ old: opened, onClose }: { old: LinkOptions | null; onClose: () => void }) {
   const { t } = useTranslation();
+  const [old, save] = useSeen<LinkOptions | null>(opened, orNew(linkSubject(opened?.name ?? '')));
+  const [form] = Form.useForm<Values>();
+  useRebase(form, valuesOf(old));
+  const showChange = useShowChange();
   const name = useId();
   const run = useAction();
   const risky = useRiskyChange();
@@ -25,7 +33,7 @@ export function LinkDialog({ old, onClose }: { old: LinkOptions | null; onClose:
   const attempt = async (step: () => Promise<void>) => {
     setBusy(true);
     setFailure(null);
-    await step().catch(setFailure);
+    await step().catch((error: unknown) => showChange(error) || setFailure(error));
     setBusy(false);
   };
   const finish = async (change: Promise<unknown>, done: Text) => {
@@ -38,7 +46,7 @@ export function LinkDialog({ old, onClose }: { old: LinkOptions | null; onClose:
       const request = requestOf(old, values);
       if (old)
         await finish(
-          risky((force) => changeLink(request, force)),
+          risky((force) => save(() => changeLink(old, request, force))),
           'Saved',
         );
       else if (previewed) await finish(addLink(previewed.request), 'Created');
@@ -72,6 +80,7 @@ export function LinkDialog({ old, onClose }: { old: LinkOptions | null; onClose:
       {/* The form stays mounted during the preview, so that it keeps what was typed. */}
       <div hidden={previewed !== null}>
         <Form<Values>
+          form={form}
           name={name}
           layout="vertical"
           initialValues={valuesOf(old)}

@@ -1,8 +1,9 @@
-import { Alert, Checkbox, Col, Collapse, Form, Input, InputNumber, Row, Select } from 'antd';
+import { Alert, Checkbox, Col, Collapse, Form, Input, Row, Select } from 'antd';
 import { listLinks, type Direction, type LinkOptions } from '../../api/links';
 import { useScope } from '../../app/session';
 import { labelOf } from '../../app/useAddressScope';
 import { listedBy, nameRule, unusedRule } from '../../components/nameRules';
+import { NumberField } from '../../components/NumberField';
 import { SEPARATORS } from '../../components/text';
 import { useTranslation, type Text } from '../../i18n';
 import { DIRECTIONS } from './labels';
@@ -40,7 +41,7 @@ export function LinkFields({ old }: Props) {
               rules={[{ required: true, whitespace: true }, nameRule('link', t), unusedRule(listedBy(listLinks), t)]}
               extra={t('Copies show this name as their origin.')}
             >
-              <Input autoFocus autoComplete="off" placeholder="old" maxLength={32} />
+              <Input autoFocus autoComplete="off" placeholder="old" />
             </Form.Item>
           </Col>
         )}
@@ -152,13 +153,14 @@ function RareFields({ old }: Props) {
       </Form.Item>
       <Row gutter={16}>
         <Col flex={HALF}>
-          <Form.Item
+          <NumberField
             name="graceSeconds"
             label={t('Grace period in seconds')}
             extra={t('Copies stay this long while the other side is unreachable.')}
-          >
-            <InputNumber min={0} max={86_400} precision={0} placeholder="180" />
-          </Form.Item>
+            range={{ min: 0, max: 86_400 }}
+            isOptional
+            placeholder="180"
+          />
         </Col>
         <Col flex={HALF}>
           <Form.Item
@@ -168,7 +170,7 @@ function RareFields({ old }: Props) {
             rules={[{ ...nameRule('link', t), warningOnly: true }]}
             extra={t('Copies on the other side show this name as their origin.')}
           >
-            <Input autoComplete="off" placeholder="pharos" maxLength={32} />
+            <Input autoComplete="off" placeholder="pharos" />
           </Form.Item>
         </Col>
       </Row>
@@ -200,9 +202,13 @@ function RareFields({ old }: Props) {
           </Form.Item>
         </Col>
         <Col flex={HALF}>
-          <Form.Item name="grpcOffset" label={label('gRPC port minus HTTP port', '--grpc-offset')}>
-            <InputNumber min={-65_535} max={65_535} precision={0} placeholder="1000" />
-          </Form.Item>
+          <NumberField
+            name="grpcOffset"
+            label={label('gRPC port minus HTTP port', '--grpc-offset')}
+            range={{ min: -65_535, max: 65_535 }}
+            isOptional
+            placeholder="1000"
+          />
         </Col>
       </Row>
       <Form.Item name="grpcTls" valuePropName="checked">

@@ -5,6 +5,7 @@ import { needsPassword, requestOf, valuesOf } from './values';
 const old: LinkOptions = {
   ...valuesOf(null),
   name: 'old',
+  digest: '',
   to: ['http://a.test:8848/nacos', 'http://b.test:8848/nacos'],
   user: 'nacos',
   hasTrust: true,

@@ -1,12 +1,16 @@
-import type { LinkOptions, LinkValues } from '../../api/links';
+import { listLinks, type LinkOptions, type LinkValues } from '../../api/links';
+import type { Subject } from '../../api/versions';
 import { itemsIn } from '../../components/text';
 
-/** The fields of the form. An emptied number is null. */
-export interface Values extends Omit<LinkOptions, 'to' | 'services' | 'hasTrust' | 'grpcOffset' | 'graceSeconds'> {
+/** The fields of the form. */
+export interface Values extends Omit<
+  LinkOptions,
+  'to' | 'services' | 'hasTrust' | 'grpcOffset' | 'graceSeconds' | 'digest'
+> {
   to: string;
   services: string;
-  grpcOffset: number | null;
-  graceSeconds: number | null;
+  grpcOffset: number | string;
+  graceSeconds: number | string;
   linkPassword: string;
   trust: string;
   removesTrust: boolean;
@@ -30,11 +34,22 @@ const STANDARD: LinkOptions = {
   configurations: 'from',
   localUser: '',
   sendSecrets: false,
+  digest: '',
 };
+
+/** An emptied field stands for its default. */
+const numberOr = (typed: number | string, standard: number) => (String(typed).trim() === '' ? standard : Number(typed));
 
 const split = (list: string) => itemsIn(list.replace(/\s/g, ','));
 
 const upper = <T extends string>(word: T) => word.toUpperCase() as Uppercase<T>;
+
+const OPTIONS = (Object.keys(STANDARD) as (keyof LinkOptions)[]).filter((name) => name !== 'digest');
+
+export const linkSubject = (name: string): Subject<LinkOptions> => ({
+  read: async () => (await listLinks()).find((one) => one.name === name) ?? null,
+  describe: (link) => Object.fromEntries(OPTIONS.map((option) => [option, link[option]])),
+});
 
 export function valuesOf(old: LinkOptions | null): Values {
   const link = old ?? STANDARD;
@@ -63,13 +78,13 @@ function formOf(values: Values): LinkValues {
     linkPassword: (user && values.linkPassword) || undefined,
     trust: values.removesTrust ? '' : values.trust.trim() || undefined,
     protocol: upper(values.protocol),
-    grpcOffset: values.grpcOffset ?? STANDARD.grpcOffset,
+    grpcOffset: numberOr(values.grpcOffset, STANDARD.grpcOffset),
     grpcTls: values.grpcTls,
     namespaces: values.namespaces.join(','),
     services: itemsIn(values.services).join(','),
     instances: upper(values.instances),
     fallback: values.fallback,
-    graceSeconds: values.graceSeconds ?? STANDARD.graceSeconds,
+    graceSeconds: numberOr(values.graceSeconds, STANDARD.graceSeconds),
     configurations: upper(values.configurations),
     localUser: values.localUser.trim(),
     sendSecrets: values.sendSecrets,

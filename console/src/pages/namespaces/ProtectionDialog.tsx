@@ -2,8 +2,9 @@ import { useQuery } from '@tanstack/react-query';
 import { Alert, Form, Radio, Select } from 'antd';
 import { useState } from 'react';
 import { listRoles } from '../../api/access';
-import { protect, type Color } from '../../api/review';
+import { protect, protectionSubject, type Color } from '../../api/review';
 import { protectionOf, useScope, useSession } from '../../app/session';
+import { useSeen } from '../../components/changes/useSeen';
 import { FormDialog } from '../../components/FormDialog';
 import { InNamespace, ProtectedTag } from '../../components/NamespaceTag';
 import { useOpenAccess } from '../../components/OpenAccess';
@@ -30,7 +31,7 @@ export function ProtectionDialog({ namespaceId, onClose }: Props) {
   const { t } = useTranslation();
   const isOpen = useOpenAccess();
   const { username } = useSession();
-  const before = protectionOf(useScope(), namespaceId);
+  const [before, save] = useSeen(protectionOf(useScope(), namespaceId), protectionSubject(namespaceId));
   const [exempt, setExempt] = useState(before?.exemptRoles ?? []);
   const bindings = useQuery({
     queryKey: ['access', 'roles', 'names'],
@@ -46,8 +47,8 @@ export function ProtectionDialog({ namespaceId, onClose }: Props) {
       title={<InNamespace id={namespaceId}>{before ? t('Protection of') : t('Protect the namespace')}</InNamespace>}
       button={before ? 'Save' : 'Protect'}
       done="Saved"
-      initialValues={{ color: before?.color ?? 'red', roles: exempt }}
-      change={(values) => protect(namespaceId, values.color, values.roles)}
+      initialValues={{ color: before?.color ?? 'red', roles: before?.exemptRoles ?? [] }}
+      change={(values) => save(() => protect(namespaceId, values.color, values.roles, before))}
       onClose={onClose}
     >
       <p>

@@ -1,6 +1,7 @@
 import { Alert, Button, Tag } from 'antd';
 import { useState } from 'react';
-import { reviseRequest, type Change, type ChangeRequest } from '../../api/review';
+import { requestSubject, reviseRequest, type Change, type ChangeRequest } from '../../api/review';
+import { unlessChanged } from '../../api/versions';
 import { setDraft, useDraft, useTypedText } from '../../app/drafts';
 import { Masked } from '../../components/Masked';
 import { Name } from '../../components/Name';
@@ -33,11 +34,11 @@ export function ChangeCard({ request, change, onEdit }: Props) {
   const hasDraft = useDraft(draftKey) !== undefined;
   const [unsent] = useTypedText(commentDraft(id, place));
   const [isCommenting, setCommenting] = useState(unsent !== '');
-  const [line, setLine] = useState<number | null>(null);
+  const [line, setLine] = useState('');
   const mayComment = operations.includes('COMMENT');
   const mayRevise = operations.includes('REVISE');
   const commentOn = (number: number | null) => {
-    setLine(number);
+    setLine(String(number ?? ''));
     setCommenting(true);
   };
 
@@ -53,7 +54,9 @@ export function ChangeCard({ request, change, onEdit }: Props) {
       button: 'Take out',
       done: 'Saved',
       change: async () => {
-        await reviseRequest(id, { changes: [{ groupName, dataId, keep: true }] });
+        await unlessChanged(requestSubject(request), request, () =>
+          reviseRequest(request, { changes: [{ groupName, dataId, keep: true }] }),
+        );
         setDraft(draftKey, undefined);
       },
     });

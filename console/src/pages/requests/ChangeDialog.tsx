@@ -1,9 +1,11 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { Alert, App, Button, Spin } from 'antd';
-import { readConfig } from '../../api/configs';
-import { reviseRequest, type Change, type ChangeRequest, type Edit } from '../../api/review';
+import { readStored } from '../../api/configs';
+import { requestSubject, reviseRequest, type Change, type ChangeRequest, type Edit } from '../../api/review';
 import type { ConfigDetail, ConfigFields } from '../../api/types';
+import { NO_DIGEST } from '../../api/versions';
 import { setDraft, useDraft } from '../../app/drafts';
+import { useSeen } from '../../components/changes/useSeen';
 import { Dialog } from '../../components/Dialog';
 import { Failure } from '../../components/Failure';
 import { Masked } from '../../components/Masked';
@@ -49,15 +51,16 @@ export function ChangeDialog({ request, change, onClose }: Props) {
   const draft = useDraft(draftKey);
   const config = useQuery({
     queryKey: ['configs', 'current', place],
-    queryFn: () => readConfig(place),
+    queryFn: () => readStored(place),
     gcTime: 0,
   });
-  const current = config.data;
+  const current = config.data?.current;
+  const [, saveRequest] = useSeen(request, requestSubject(request));
 
   const now = current ? { ...fieldsOf(current), md5: current.md5 } : NOTHING;
   const base = draft?.base ?? before ?? NOTHING;
   const content = draft?.edits.content ?? after?.content ?? '';
-  const needsJoin = after !== undefined && Boolean(current) && now.md5 !== base.md5;
+  const needsJoin = after !== undefined && Boolean(current) && now.content !== base.content;
   const canSave = current !== undefined && !needsJoin && (outdated || content !== after?.content);
   const type = (text: string) => {
     const isUndone = !outdated && text === after?.content;
@@ -67,9 +70,9 @@ export function ChangeDialog({ request, change, onClose }: Props) {
   const save = async () => {
     if (!canSave) return;
     const wanted = after ? { ...(current && adopted(change, fieldsOf(current))), content } : { remove: true as const };
-    const edit: Edit = { groupName, dataId, baseMd5: now.md5, ...wanted };
+    const edit: Edit = { groupName, dataId, baseDigest: config.data?.digest ?? NO_DIGEST, ...wanted };
     await attempt.run(async () => {
-      await reviseRequest(request.id, { changes: [edit] }, attempt.force);
+      await saveRequest((seen) => reviseRequest(seen, { changes: [edit] }, attempt.force));
       await queries.invalidateQueries({ queryKey: ['requests'] });
       setDraft(draftKey, undefined);
       void message.success(t('Saved'));
@@ -155,7 +158,7 @@ function ChangedSince({ change, current }: { change: Change; current: ConfigDeta
       <h2>
         {t('Published meanwhile')}{' '}
         <span className="muted">
-          {[clock(current.modifyTime), plain(current.createUser ?? '')].filter(Boolean).join(' · ')}
+          {[clock(current.modifyTime), plain(current.modifyUser)].filter(Boolean).join(' · ')}
         </span>
       </h2>
       {before?.md5 !== current.md5 && (

@@ -1,10 +1,11 @@
-import { Button, Input, InputNumber } from 'antd';
+import { Button, Input } from 'antd';
 import { useState } from 'react';
 import { comment } from '../../api/review';
 import { useTypedText } from '../../app/drafts';
+import { numberProblem } from '../../components/numbers';
 import { useAction } from '../../components/useAction';
 import { useTranslation } from '../../i18n';
-import { TEXT_MAX } from './texts';
+import { TEXT_COUNT } from './texts';
 
 /** Returns the name under which a comment is kept until it is sent. */
 export const commentDraft = (id: number, place: string): string => `comment ${id} ${place}`;
@@ -13,7 +14,7 @@ interface Props {
   id: number;
   /** Empty for the whole request. */
   place: string;
-  line?: { value: number | null; onChange: (line: number | null) => void };
+  line?: { value: string; onChange: (line: string) => void };
   /** Absent for a box that is always there. */
   onClose?: () => void;
 }
@@ -28,10 +29,12 @@ export function CommentBox({ id, place, line, onClose }: Props) {
     setText('');
     onClose?.();
   };
+  const typedLine = line?.value.trim() ?? '';
+  const problem = typedLine === '' ? undefined : numberProblem(typedLine, { min: 1, max: 1_000_000 }, t);
   const send = async () => {
-    if (text.trim() === '' || isBusy) return;
+    if (text.trim() === '' || isBusy || problem) return;
     setBusy(true);
-    const at = line?.value ? `${place}:${line.value}` : place;
+    const at = typedLine === '' ? place : `${place}:${typedLine}`;
     await run(() => comment(id, text.trim(), at).then(clear), 'Sent');
     setBusy(false);
   };
@@ -41,7 +44,7 @@ export function CommentBox({ id, place, line, onClose }: Props) {
       <Input.TextArea
         autoFocus={onClose !== undefined}
         rows={2}
-        maxLength={TEXT_MAX}
+        count={TEXT_COUNT}
         aria-label={label}
         placeholder={label}
         value={text}
@@ -49,7 +52,17 @@ export function CommentBox({ id, place, line, onClose }: Props) {
         onPressEnter={(event) => (event.ctrlKey || event.metaKey) && void send()}
       />
       <div className="actions">
-        {line && <InputNumber {...line} min={1} precision={0} prefix={t('Line')} aria-label={t('Line')} />}
+        {line && (
+          <Input
+            className="number"
+            inputMode="numeric"
+            value={line.value}
+            prefix={t('Line')}
+            aria-label={t('Line')}
+            onChange={({ target }) => line.onChange(target.value)}
+          />
+        )}
+        {problem && <span className="problem">{problem}</span>}
         {onClose && <Button onClick={clear}>{t('Discard')}</Button>}
         <Button disabled={text.trim() === ''} loading={isBusy} onClick={() => void send()}>
           {t('Send')}

@@ -9,7 +9,8 @@ const reveal = (element: HTMLElement | null) => element?.scrollIntoView({ block:
 export function Refusal({ attempt }: { attempt: Attempt }) {
   const { t } = useTranslation();
   const { error, mayForce, force, setForce } = attempt;
-  if (error === null) return null;
+  // An error without a message has been shown elsewhere.
+  if (error === null || explain(error, t) === '') return null;
   // The checkbox replaces the advice to force the change.
   const advice = isUnparsed(error) ? ` (expected: ${error.coded?.values['expected']})` : '';
   const reason = explain(error, t).replace(advice, '');

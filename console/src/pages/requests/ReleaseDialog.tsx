@@ -1,4 +1,5 @@
-import { releaseRequest, type Change, type ChangeRequest } from '../../api/review';
+import { releaseRequest, requestSubject, type Change, type ChangeRequest } from '../../api/review';
+import { useSeen } from '../../components/changes/useSeen';
 import { useTranslation } from '../../i18n';
 import { GrayDialog } from '../configs/GrayDialog';
 
@@ -6,8 +7,9 @@ import { GrayDialog } from '../configs/GrayDialog';
 export const hasNewContent = ({ before, after }: Change): boolean => after !== undefined && after.md5 !== before?.md5;
 
 /** Gives the contents of a request to some clients. */
-export function ReleaseDialog({ request, onClose }: { request: ChangeRequest; onClose: () => void }) {
+export function ReleaseDialog({ request: opened, onClose }: { request: ChangeRequest; onClose: () => void }) {
   const { t } = useTranslation();
+  const [request, save] = useSeen(opened, requestSubject(opened));
   const { namespaceId, changes } = request;
   return (
     <GrayDialog
@@ -16,7 +18,7 @@ export function ReleaseDialog({ request, onClose }: { request: ChangeRequest; on
       note={t(
         'These clients receive the new contents of the request. Deletions and all other clients wait until it is published.',
       )}
-      release={(clients) => releaseRequest(request, clients)}
+      release={(clients) => save(() => releaseRequest(request, clients))}
       onClose={onClose}
     />
   );

@@ -5,6 +5,7 @@ import {
   approve,
   publishRequest,
   reject,
+  requestSubject,
   reviseRequest,
   rollBack,
   withdraw,
@@ -12,6 +13,7 @@ import {
   type ChangeRequest,
   type Operation,
 } from '../../api/review';
+import { unlessChanged } from '../../api/versions';
 import { needsApproval, useScope } from '../../app/session';
 import { requestPath } from '../../components/paths';
 import { useConfirm } from '../../components/useConfirm';
@@ -42,6 +44,9 @@ export function RequestActions({ request }: { request: ChangeRequest }) {
   const [dialog, setDialog] = useState<{ kind: Kind; shown: ChangeRequest } | null>(null);
   const opens = (kind: Kind) => () => setDialog({ kind, shown: request });
   const close = () => setDialog(null);
+  const subject = requestSubject(request);
+  const save = (open: { kind: Kind; shown: ChangeRequest }, write: (seen: ChangeRequest) => Promise<unknown>) =>
+    unlessChanged(subject, open.shown, write, (shown) => setDialog({ ...open, shown }));
   const { id, changes, gray } = request;
   const may = (operation: Operation) => request.operations.includes(operation);
   const isOutdated = changes.some((one) => one.outdated);
@@ -74,7 +79,7 @@ export function RequestActions({ request }: { request: ChangeRequest }) {
       ),
       button: 'Withdraw',
       done: 'Withdrawn',
-      change: () => withdraw(request),
+      change: () => unlessChanged(subject, request, withdraw),
     });
   const askRollBack = () =>
     confirm({
@@ -156,7 +161,7 @@ export function RequestActions({ request }: { request: ChangeRequest }) {
           label="Reason"
           button="Reject"
           done="Rejected"
-          change={(text) => reject(request, text)}
+          change={(text) => save(dialog, (seen) => reject(seen, text))}
           onClose={close}
         >
           <p>{t('Its author can edit it, and so ask for a new review.')}</p>
@@ -166,12 +171,12 @@ export function RequestActions({ request }: { request: ChangeRequest }) {
       {dialog?.kind === 'note' && (
         <TextDialog
           draft={`note of ${id}`}
-          initial={request.note}
+          initial={dialog.shown.note}
           title={t('Edit the note')}
           label="Note"
           button="Save"
           done="Saved"
-          change={(note) => reviseRequest(id, { note, changes: [] })}
+          change={(note) => save(dialog, (seen) => reviseRequest(seen, { note, changes: [] }))}
           onClose={close}
         >
           <RevisionWarning request={request} />

@@ -4,7 +4,7 @@ import { plain } from '../../components/text';
 import { useTranslation, type Text } from '../../i18n';
 import { Refusal } from './Refusal';
 import { RevisionWarning } from './RevisionWarning';
-import { TEXT_MAX, titleOf } from './texts';
+import { TEXT_COUNT, titleOf } from './texts';
 import type { Proposal, Way } from './useProposal';
 
 interface Props {
@@ -49,7 +49,7 @@ export function RequestChoice({ proposal, now, alwaysNoted = false }: Props) {
       {(way === 'new' || (way === 'now' && alwaysNoted)) && (
         <Input.TextArea
           rows={2}
-          maxLength={TEXT_MAX}
+          count={TEXT_COUNT}
           aria-label={t('Note')}
           placeholder={t('Note: what changes, and why')}
           value={proposal.note}

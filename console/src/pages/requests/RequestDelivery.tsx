@@ -1,6 +1,7 @@
 import { Button } from 'antd';
 import { useState } from 'react';
-import { endRequestRelease, isPending, type ChangeRequest } from '../../api/review';
+import { endRequestRelease, isPending, requestSubject, type ChangeRequest } from '../../api/review';
+import { unlessChanged } from '../../api/versions';
 import { Delivery } from '../../components/Delivery';
 import { useConfirm } from '../../components/useConfirm';
 import { useTranslation } from '../../i18n';
@@ -28,7 +29,7 @@ export function RequestDelivery({ request }: { request: ChangeRequest }) {
       ),
       button: 'End it',
       done: 'Ended',
-      change: () => endRequestRelease(request),
+      change: () => unlessChanged(requestSubject(request), request, endRequestRelease),
     });
   return (
     <section className="card">

@@ -31,8 +31,8 @@ export function TextDialog({ draft, initial = '', title, label, change, children
       change={({ text }) => change(text.trim()).then(() => setTyped(''))}
     >
       {children}
-      <Form.Item name="text" label={t(label)}>
-        <Input.TextArea autoFocus rows={3} maxLength={TEXT_MAX} onChange={({ target }) => setTyped(target.value)} />
+      <Form.Item name="text" label={t(label)} rules={[{ max: TEXT_MAX }]}>
+        <Input.TextArea autoFocus rows={3} onChange={({ target }) => setTyped(target.value)} />
       </Form.Item>
     </FormDialog>
   );

@@ -31,3 +31,9 @@ export function titleOf(request: RequestSummary, t: Translate): string {
   const cut = line.length > TITLE_MAX ? `${line.slice(0, TITLE_MAX).trimEnd()}…` : line;
   return `#${id} ${plain(cut) || namesOf(request, t, TITLE_NAMES)}`;
 }
+
+/** Marks a text that is too long. The attribute `maxLength` would cut a pasted text silently. */
+export const TEXT_COUNT = {
+  max: TEXT_MAX,
+  show: ({ count }: { count: number }) => (count > TEXT_MAX ? `${count} / ${TEXT_MAX}` : null),
+};

@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { ApiError } from '../../api/http';
+import { useShowChange } from '../../components/changes/useShowChange';
 
 export type Attempt = ReturnType<typeof useAttempt>;
 
@@ -12,6 +13,8 @@ export function useAttempt() {
   const [error, setError] = useState<unknown>(null);
   const [force, setForce] = useState(false);
 
+  const showChange = useShowChange();
+
   const run = async (change: () => Promise<void>): Promise<boolean> => {
     setBusy(true);
     try {
@@ -19,7 +22,7 @@ export function useAttempt() {
       setError(null);
       return true;
     } catch (failure) {
-      setError(failure);
+      setError(showChange(failure) ? null : failure);
       return false;
     } finally {
       setBusy(false);

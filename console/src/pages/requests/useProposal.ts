@@ -77,7 +77,7 @@ export function useProposal(namespaceId: string, names?: ConfigName[]) {
   const store = (changes: Edit[]) => {
     const { force } = attempt;
     return way === 'join' && joined
-      ? reviseRequest(joined.id, { changes }, force)
+      ? reviseRequest(joined, { changes }, force)
       : createRequest({ namespaceId, force, publish: way === 'now' }, note, changes);
   };
 

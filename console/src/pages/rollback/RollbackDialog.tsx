@@ -3,6 +3,8 @@ import { Checkbox, Spin } from 'antd';
 import { useState } from 'react';
 import { createRequest } from '../../api/review';
 import { planRollback } from '../../api/rollback';
+import { unlessChanged, type Subject } from '../../api/versions';
+import { isSecret } from '../../app/secrets';
 import { Dialog } from '../../components/Dialog';
 import { Failure } from '../../components/Failure';
 import { InNamespace } from '../../components/NamespaceTag';
@@ -42,9 +44,15 @@ export function RollbackDialog({ origin, onClose }: { origin: Origin; onClose: (
   // The default note is stored, and all users see the same note.
   const store = () =>
     createRequest({ namespaceId, publish: proposal.isDirect }, proposal.note || `Roll back to ${to}`, edits);
+  const subject: Subject<typeof plan.data> = {
+    read: async () => (await plan.refetch()).data,
+    describe: (one) =>
+      Object.fromEntries(
+        one?.changes.map((step) => [placeOf(step), isSecret(step) ? '***' : step.before?.content]) ?? [],
+      ),
+  };
   const send = async () => {
-    if (await proposal.open(store)) onClose();
-    else await plan.refetch();
+    if (await proposal.open(() => unlessChanged(subject, plan.data, store))) onClose();
   };
 
   return (

@@ -2,6 +2,7 @@ import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { Button, Switch, Tag } from 'antd';
 import { useState } from 'react';
 import {
+  instanceSubject,
   listInstances,
   overrideInstance,
   removePersistentInstance,
@@ -9,7 +10,8 @@ import {
   type InstanceFilter,
   type Unconfirmed,
 } from '../../api/services';
-import type { Instance, Override, ServiceCluster, ServiceKey } from '../../api/types';
+import type { Instance, Override, ServiceCluster, ServiceDetail, ServiceKey } from '../../api/types';
+import { unlessChanged } from '../../api/versions';
 import { useSession } from '../../app/session';
 import { DataTable, type Sorting } from '../../components/DataTable';
 import { Metadata } from '../../components/Metadata';
@@ -26,6 +28,7 @@ import { keeperInWords } from './reasons';
 
 interface Props {
   place: ServiceKey;
+  service: ServiceDetail;
   cluster: ServiceCluster;
   filter: { address: string; state: string };
   unconfirmed: Unconfirmed[];
@@ -37,7 +40,7 @@ const POLL_MILLIS = 5_000;
 const nameOf = ({ ip, port }: Instance) => plain(`${ip}:${port}`);
 
 /** The instances of one cluster of a service. */
-export function ClusterSection({ place, cluster, filter, unconfirmed }: Props) {
+export function ClusterSection({ place, service, cluster, filter, unconfirmed }: Props) {
   const { t } = useTranslation();
   const { canWrite } = useSession();
   const run = useAction();
@@ -67,8 +70,10 @@ export function ClusterSection({ place, cluster, filter, unconfirmed }: Props) {
   const findUnconfirmed = ({ ip, port }: Instance) => unconfirmed.find((one) => one.ip === ip && one.port === port);
   const isLast = (instance: Instance) =>
     instance.enabled && instance.healthy && instance.weight > 0 && instances.data?.service.callableCount === 1;
+  const save = (instance: Instance, write: () => Promise<unknown>) => () =>
+    unlessChanged(instanceSubject(place, instance), instance, write);
   const switchTo = (instance: Instance, enabled: boolean) => {
-    const change = () => overrideInstance(place, instance, { enabled });
+    const change = save(instance, () => overrideInstance(place, instance, { enabled }));
     const done = enabled ? 'The instance is switched on' : 'The instance is switched off';
     if (enabled || !isLast(instance)) {
       void run(change, done);
@@ -88,7 +93,7 @@ export function ClusterSection({ place, cluster, filter, unconfirmed }: Props) {
       effect: t('Clients get the instance as it has registered itself, also if it is switched off now.'),
       button: 'Reset',
       done: 'Saved',
-      change: () => resetOverride(place, instance),
+      change: save(instance, () => resetOverride(place, instance)),
     });
   const remove = (instance: Instance) =>
     confirm({
@@ -109,7 +114,7 @@ export function ClusterSection({ place, cluster, filter, unconfirmed }: Props) {
       ),
       button: 'Delete',
       done: 'Deleted',
-      change: () => removePersistentInstance(place, instance),
+      change: save(instance, () => removePersistentInstance(place, instance)),
     });
 
   return (
@@ -232,7 +237,9 @@ export function ClusterSection({ place, cluster, filter, unconfirmed }: Props) {
         </div>
       )}
       {edited && <InstanceDialog place={place} instance={edited} onClose={() => setEdited(null)} />}
-      {isChecking && <HealthCheckDialog place={place} cluster={cluster} onClose={() => setChecking(false)} />}
+      {isChecking && (
+        <HealthCheckDialog service={service} clusterName={cluster.clusterName} onClose={() => setChecking(false)} />
+      )}
     </section>
   );
 }

@@ -1,14 +1,16 @@
-import { Form, InputNumber, Switch } from 'antd';
-import { overrideInstance } from '../../api/services';
+import { Form, Switch } from 'antd';
+import { instanceSubject, overrideInstance } from '../../api/services';
 import type { Instance, Override, ServiceKey } from '../../api/types';
+import { useSeen } from '../../components/changes/useSeen';
 import { FormDialog } from '../../components/FormDialog';
-import { fromRows, MetadataEditor, toRows, type Row } from '../../components/Metadata';
+import { fromRows, MetadataField, toRows, type Row } from '../../components/Metadata';
 import { InNamespace } from '../../components/NamespaceTag';
+import { NumberField } from '../../components/NumberField';
 import { plain } from '../../components/text';
 import { useTranslation } from '../../i18n';
 
 interface Values {
-  weight: number;
+  weight: string;
   enabled: boolean;
   metadata: Row[];
 }
@@ -20,8 +22,9 @@ interface Props {
 }
 
 /** Overrides what was edited; all else goes on following the registration. */
-export function InstanceDialog({ place, instance, onClose }: Props) {
+export function InstanceDialog({ place, instance: opened, onClose }: Props) {
   const { t } = useTranslation();
+  const [instance, save] = useSeen(opened, instanceSubject(place, opened));
   const rows = toRows(instance.metadata);
   const change = async ({ weight, enabled, metadata }: Values) => {
     const overridden = instance.override?.metadata ?? {};
@@ -37,37 +40,37 @@ export function InstanceDialog({ place, instance, onClose }: Props) {
     const changed: Partial<Override> = {
       metadata: fromRows(toRows(typed).filter(([key, value]) => key in overridden || value !== instance.metadata[key])),
     };
-    if (weight !== instance.weight) changed.weight = weight;
+    if (Number(weight) !== instance.weight) changed.weight = Number(weight);
     if (enabled !== instance.enabled) changed.enabled = enabled;
-    await overrideInstance(place, instance, changed);
+    await save(() => overrideInstance(place, instance, changed));
   };
   return (
     <FormDialog<Values>
       title={<InNamespace>{plain(`${instance.ip}:${instance.port}`)}</InNamespace>}
       button="Save"
       done="Saved"
-      initialValues={{ ...instance, metadata: rows }}
+      initialValues={{ weight: String(instance.weight), enabled: instance.enabled, metadata: rows }}
       change={change}
       onClose={onClose}
     >
-      <Form.Item
-        name="weight"
-        label={t('Weight')}
-        rules={[{ required: true }]}
-        extra={t('An instance of weight 2 gets twice the calls of one of weight 1; 0 gets none.')}
-      >
-        <InputNumber autoFocus min={0} max={10000} />
-      </Form.Item>
+      <WeightField autoFocus />
       <Form.Item name="enabled" label={t('Takes calls')} valuePropName="checked">
         <Switch />
       </Form.Item>
-      <Form.Item
-        name="metadata"
-        label={t('Metadata')}
-        extra={t('What you change here stays when the instance registers again, until you reset it.')}
-      >
-        <MetadataEditor />
-      </Form.Item>
+      <MetadataField extra={t('What you change here stays when the instance registers again, until you reset it.')} />
     </FormDialog>
+  );
+}
+
+export function WeightField({ autoFocus = false }: { autoFocus?: boolean }) {
+  const { t } = useTranslation();
+  return (
+    <NumberField
+      name="weight"
+      label={t('Weight')}
+      range={{ min: 0, max: 10_000, hasDecimals: true }}
+      extra={t('An instance of weight 2 gets twice the calls of one of weight 1; 0 gets none.')}
+      autoFocus={autoFocus}
+    />
   );
 }

@@ -49,7 +49,7 @@ export function InstanceHealth({ instance, lost }: Props) {
       </>
     );
   }
-  const listed = lost ? 'warning' : 'success';
+  const listed = lost || instance.unconfirmedCopy ? 'warning' : 'success';
   return (
     <>
       <Badge className="instance" status={healthy ? listed : 'error'} text={address} />
@@ -62,6 +62,9 @@ export function InstanceHealth({ instance, lost }: Props) {
         </div>
       )}
       {(!healthy || check === 'NOT_ALLOWED') && <div className="muted">{cause}</div>}
+      {instance.unconfirmedCopy && (
+        <div>{t('Unconfirmed, because the link has lost contact with {origin}.', { origin })}</div>
+      )}
       {lost && (
         <>
           <div>{t('Unconfirmed since {time}', { time: clock(lost.since) })}</div>

@@ -1,19 +1,21 @@
-import { Form, Input, InputNumber, Switch } from 'antd';
-import { createService, listServices, updateService } from '../../api/services';
+import { Form, Input } from 'antd';
+import { createService, listServices, serviceSubject, updateService } from '../../api/services';
 import type { ServiceDetail } from '../../api/types';
+import { orNew } from '../../api/versions';
 import { useScope } from '../../app/session';
+import { useSeen } from '../../components/changes/useSeen';
 import { FormDialog } from '../../components/FormDialog';
-import { fromRows, MetadataEditor, toRows, type Row } from '../../components/Metadata';
+import { fromRows, MetadataField, toRows, type Row } from '../../components/Metadata';
 import { nameRule, unusedRule } from '../../components/nameRules';
 import { InNamespace } from '../../components/NamespaceTag';
+import { NumberField } from '../../components/NumberField';
 import { plain } from '../../components/text';
 import { useTranslation } from '../../i18n';
 
 interface Values {
   serviceName: string;
   groupName: string;
-  protectThreshold: number;
-  ephemeral: boolean;
+  protectThreshold: string;
   metadata: Row[];
 }
 
@@ -24,29 +26,24 @@ interface Props {
 }
 
 /** Creates a service, or changes what belongs to it as a whole. */
-export function ServiceDialog({ service, onClose }: Props) {
+export function ServiceDialog({ service: opened, onClose }: Props) {
   const { t } = useTranslation();
   const { namespaceId } = useScope();
+  const [service, save] = useSeen(
+    opened ?? null,
+    orNew(serviceSubject(opened ?? { namespaceId, groupName: '', serviceName: '' })),
+  );
   const isUsedIn = (groupName: string) => async (name: string) => {
     const { pageItems } = await listServices({ namespaceId, name, pageNo: 1, pageSize: 500 });
     return pageItems.some((one) => one.serviceName === name && one.groupName === groupName);
   };
-  const change = ({ protectThreshold, metadata, ephemeral, ...names }: Values) => {
+  const change = ({ protectThreshold, metadata, ...names }: Values) => {
     const settings = {
-      protectThreshold,
+      protectThreshold: Number(protectThreshold),
       metadata: fromRows(metadata),
       selector: service?.selector ?? null,
     };
-    return service
-      ? updateService(
-          {
-            namespaceId: service.namespaceId,
-            groupName: service.groupName,
-            serviceName: service.serviceName,
-          },
-          settings,
-        )
-      : createService({ namespaceId, ...names }, { ...settings, ephemeral });
+    return service ? save(() => updateService(service, settings)) : createService({ namespaceId, ...names }, settings);
   };
 
   return (
@@ -56,8 +53,7 @@ export function ServiceDialog({ service, onClose }: Props) {
       done={service ? 'Saved' : 'Created'}
       initialValues={{
         groupName: 'DEFAULT_GROUP',
-        ephemeral: true,
-        protectThreshold: service?.protectThreshold ?? 0,
+        protectThreshold: String(service?.protectThreshold ?? 0),
         metadata: toRows(service?.metadata ?? {}),
       }}
       change={change}
@@ -79,23 +75,23 @@ export function ServiceDialog({ service, onClose }: Props) {
           <Form.Item name="groupName" label={t('Group')} rules={[{ required: true }, nameRule('serviceGroup', t)]}>
             <Input />
           </Form.Item>
-          <Form.Item name="ephemeral" label={t('Instances disappear when their clients do')} valuePropName="checked">
-            <Switch />
-          </Form.Item>
+          <p className="muted">
+            {t(
+              'Each instance is ephemeral or persistent by itself. You can add persistent instances on the page of the service.',
+            )}
+          </p>
         </>
       )}
-      <Form.Item
+      <NumberField
+        range={{ min: 0, max: 1, hasDecimals: true }}
+        autoFocus={service !== null}
         name="protectThreshold"
         label={t('Protection threshold')}
         extra={t(
           'When the healthy share falls below it, clients get all instances, so that the healthy ones are not overrun. 0 switches it off.',
         )}
-      >
-        <InputNumber autoFocus={service !== undefined} min={0} max={1} step={0.1} />
-      </Form.Item>
-      <Form.Item name="metadata" label={t('Metadata')}>
-        <MetadataEditor />
-      </Form.Item>
+      />
+      <MetadataField />
     </FormDialog>
   );
 }

@@ -5,7 +5,7 @@ import { explain } from '../../components/Failure';
 import { plain } from '../../components/text';
 import { useTranslation } from '../../i18n';
 
-/** Sends a test message. The reason of a failure stays until it is closed: the list lacks it. */
+/** Sends a test message. Its result also becomes the status of the webhook. */
 export function TestButton({ name }: { name: string }) {
   const { t } = useTranslation();
   const { message, modal } = App.useApp();

@@ -1,8 +1,10 @@
 import { Checkbox, Col, Form, Input, Row, Select } from 'antd';
+import { orNew } from '../../api/versions';
 import {
   addWebhook,
   changeWebhook,
   listWebhooks,
+  webhookSubject,
   type EventKind,
   type Format,
   type MessageLanguage,
@@ -10,6 +12,7 @@ import {
 } from '../../api/webhooks';
 import { useScope } from '../../app/session';
 import { labelOf } from '../../app/useAddressScope';
+import { useSeen } from '../../components/changes/useSeen';
 import { FormDialog } from '../../components/FormDialog';
 import { listedBy, nameRule, unusedRule } from '../../components/nameRules';
 import { plain } from '../../components/text';
@@ -32,9 +35,9 @@ const takesSecret = (format: Format) => format !== 'WECOM' && format !== 'SLACK'
 /** The server keeps an absent value, and takes a blank secret as its removal. */
 const typed = (text = '') => text.trim() || undefined;
 
-function save(old: Webhook | null, values: Values) {
+function write(old: Webhook | null, values: Values) {
   const { format, language } = values;
-  return (old ? changeWebhook : addWebhook)({
+  const form = {
     name: old?.name ?? values.name.trim(),
     url: typed(values.url),
     format,
@@ -42,13 +45,15 @@ function save(old: Webhook | null, values: Values) {
     secret: values.removesSecret || !takesSecret(format) ? '' : typed(values.secret),
     events: values.events.join(','),
     namespaces: values.namespaces.join(','),
-  });
+  };
+  return old ? changeWebhook(old, form) : addWebhook(form);
 }
 
 /** Changes a webhook, or adds one if there is none. */
-export function WebhookDialog({ old, onClose }: { old: Webhook | null; onClose: () => void }) {
+export function WebhookDialog({ old: opened, onClose }: { old: Webhook | null; onClose: () => void }) {
   const { t, language } = useTranslation();
   const { namespaces } = useScope();
+  const [old, save] = useSeen(opened, orNew(webhookSubject(opened?.name ?? '')));
   const standard = { format: 'JSON', events: Object.keys(EVENTS), namespaces: [] };
   return (
     <FormDialog<Values>
@@ -57,7 +62,7 @@ export function WebhookDialog({ old, onClose }: { old: Webhook | null; onClose: 
       done={old ? 'Saved' : 'Created'}
       width={640}
       initialValues={old ?? { ...standard, language: language === 'zh' ? 'ZH' : 'EN' }}
-      change={(values) => save(old, values)}
+      change={(values) => save(() => write(old, values))}
       onClose={onClose}
     >
       <Row gutter={16}>

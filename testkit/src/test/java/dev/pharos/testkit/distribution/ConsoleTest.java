@@ -126,6 +126,33 @@ final class ConsoleTest {
         browseAtOneNode("console-rights", "publishing", "rights");
     }
 
+    @Test
+    @Tag("all")
+    void tellsTheTruth() throws Exception {
+        browseAtOneNode("console-truth", "truth");
+    }
+
+    @Test
+    @Tag("all")
+    void losesNoChangeOfASecondWindow() throws Exception {
+        requireBrowser();
+        UnpackedDistribution other =
+                UnpackedDistribution.into(
+                        Path.of("target", "console-races-other").toAbsolutePath());
+        int port = FreePorts.forNodes(1);
+        configure(
+                other,
+                "server.address=127.0.0.1",
+                "server.port=" + port,
+                "nacos.core.auth.console.enabled=false");
+        start(other);
+        try {
+            browseBeside(List.of(describe(other, port)), "console-races", "races");
+        } finally {
+            other.script(Map.of(), "shutdown.sh");
+        }
+    }
+
     /** The first node serves the console. The second node is the other side of its link. */
     @Test
     @Tag("all")
@@ -205,6 +232,12 @@ final class ConsoleTest {
     }
 
     private static void browseAtOneNode(String folder, String... names) throws Exception {
+        browseBeside(List.of(), folder, names);
+    }
+
+    /** Starts the node that serves the console. The tests can also reach the other nodes. */
+    private static void browseBeside(List<String> others, String folder, String... names)
+            throws Exception {
         requireBrowser();
         UnpackedDistribution home =
                 UnpackedDistribution.into(Path.of("target", folder).toAbsolutePath());
@@ -218,7 +251,8 @@ final class ConsoleTest {
                 "pharos.webhooks.allowed-networks=127.0.0.0/8");
         start(home);
         try {
-            browse(describe(home, port), Map.of(), List.of(names));
+            Stream<String> nodes = Stream.concat(Stream.of(describe(home, port)), others.stream());
+            browse(nodes.collect(Collectors.joining(",")), Map.of(), List.of(names));
         } finally {
             home.script(Map.of(), "shutdown.sh");
         }

@@ -39,6 +39,7 @@ final class WrittenByHand {
         NOT_FOUND,
         FAILED_PRECONDITION,
         UNCONFIRMED,
+        CHANGED,
         CONFLICT,
         UNAUTHENTICATED,
         DENIED,

@@ -383,11 +383,11 @@ public final class NodeClient {
     }
 
     /** Reads the items of one page. */
-    interface PageReader<T> {
+    public interface PageReader<T> {
         List<T> read(Map<String, String> query) throws IOException;
     }
 
-    static <T> List<T> pages(Map<String, String> search, int limit, PageReader<T> reader)
+    public static <T> List<T> pages(Map<String, String> search, int limit, PageReader<T> reader)
             throws IOException {
         List<T> all = new ArrayList<>();
         Map<String, String> query = new TreeMap<>(search);
