@@ -134,7 +134,7 @@ public final class LogFiles implements AutoCloseable {
 
     static RollingFileAppender<ILoggingEvent> file(
             LoggerContext context, Path folder, String name, String pattern) {
-        RollingFileAppender<ILoggingEvent> file = new RollingFileAppender<>();
+        RollingFileAppender<ILoggingEvent> file = new ReopeningAppender();
         file.setContext(context);
         file.setName(name);
         file.setFile(folder.resolve(name + ".log").toString());

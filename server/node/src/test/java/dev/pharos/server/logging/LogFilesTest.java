@@ -7,8 +7,12 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 final class LogFilesTest {
@@ -48,6 +52,32 @@ final class LogFilesTest {
                                 + " forged\\u2028");
         assertThat(text.lines().skip(2))
                 .allMatch(l -> l.startsWith("\t") || l.startsWith("Caused"));
+    }
+
+    @Test
+    void opensAFileAgainAfterItWasDeletedOrMoved(@TempDir Path folder) throws IOException {
+        Path logs = folder.resolve("logs");
+        Path log = logs.resolve("a.log");
+        var file = LogFiles.file(context, logs, "a", "%msg");
+        Consumer<String> write =
+                text ->
+                        file.doAppend(
+                                new LoggingEvent(
+                                        "x", context.getLogger("x"), Level.INFO, text, null, null));
+        try {
+            write.accept("first");
+            Files.delete(log);
+            Files.delete(logs);
+            write.accept("second");
+            Path moved = Files.move(log, logs.resolve("moved"));
+            Files.createFile(log);
+            write.accept("third");
+
+            assertThat(moved).hasContent("second");
+            assertThat(log).hasContent("third");
+        } finally {
+            file.stop();
+        }
     }
 
     private String written(String message, @Nullable Throwable failure) {
