@@ -28,17 +28,27 @@ public record ConfigView(
      * The version of a configuration that was selected for a reader.
      *
      * @param gray the gray release that matched, or empty if the main version was selected
+     * @param revision the revision of the view that the version was selected from
      */
     public record SelectedVersion(
-            ConfigContent content, Optional<GrayRelease> gray, long modifiedMillis) {
-        public static SelectedVersion of(Configuration main) {
+            ConfigContent content, Optional<GrayRelease> gray, long modifiedMillis, long revision) {
+        public static SelectedVersion of(Configuration main, long revision) {
             return new SelectedVersion(
-                    main.content(), Optional.empty(), main.modified().atMillis());
+                    main.content(), Optional.empty(), main.modified().atMillis(), revision);
         }
 
-        public static SelectedVersion of(GrayRelease gray) {
+        public static SelectedVersion of(GrayRelease gray, long revision) {
             return new SelectedVersion(
-                    gray.content(), Optional.of(gray), gray.modified().atMillis());
+                    gray.content(), Optional.of(gray), gray.modified().atMillis(), revision);
+        }
+
+        /**
+         * Returns the time for clients, whose last three digits come from the revision. The nginx
+         * module for Nacos drops a content that has the same time as its current content, and a
+         * database stores only whole seconds.
+         */
+        public long lastModified() {
+            return modifiedMillis - modifiedMillis % 1_000 + revision % 1_000;
         }
     }
 
@@ -48,13 +58,13 @@ public record ConfigView(
     public Optional<SelectedVersion> select(ConfigReader reader) {
         for (GrayRelease gray : grays) {
             if (gray.rule().matches(reader)) {
-                return Optional.of(SelectedVersion.of(gray));
+                return Optional.of(SelectedVersion.of(gray, revision));
             }
         }
         if (reader.requiresTag() && reader.tag().isPresent()) {
             return Optional.empty();
         }
-        return formal.map(SelectedVersion::of);
+        return formal.map(main -> SelectedVersion.of(main, revision));
     }
 
     /** Returns whether all readers get the same content as before, so that no push is needed. */

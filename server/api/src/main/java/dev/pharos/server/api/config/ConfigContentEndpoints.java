@@ -190,7 +190,7 @@ public record ConfigContentEndpoints(NodeRuntime runtime, ConfigService configs)
                         rule != null && encryptedKey.isEmpty() ? null : encryptedKey)
                 .text("contentType", found.content().type())
                 .text("md5", found.content().md5())
-                .number("lastModified", found.modifiedMillis())
+                .number("lastModified", found.lastModified())
                 .textOrNull("tag", rule instanceof GrayRelease.TagRule(String tag) ? tag : null)
                 .flag("beta", rule instanceof GrayRelease.AddressRule)
                 .flag("success", true);

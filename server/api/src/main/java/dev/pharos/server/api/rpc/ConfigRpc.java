@@ -183,7 +183,7 @@ record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
                 .text("encryptedDataKey", content.encryptedKey())
                 .text("contentType", content.type())
                 .text("md5", content.md5())
-                .number("lastModified", selectedVersion.modifiedMillis())
+                .number("lastModified", selectedVersion.lastModified())
                 .flag("beta", rule.filter(GrayRelease.AddressRule.class::isInstance).isPresent());
         if (rule.isPresent() && rule.get() instanceof GrayRelease.TagRule tagRule) {
             json.text("tag", tagRule.tag());

@@ -227,9 +227,12 @@ public final class ListenLog {
     private List<ListenPeriod.Content> currentContents(ConfigKey key) {
         Optional<ConfigView> view = configs.view(key);
         List<ListenPeriod.Content> all = new ArrayList<>();
-        all.add(content(key, view.flatMap(ConfigView::formal).map(SelectedVersion::of)));
+        all.add(
+                content(
+                        key,
+                        view.flatMap(ConfigView::formal).map(main -> SelectedVersion.of(main, 0))));
         for (GrayRelease gray : view.map(ConfigView::grays).orElse(List.of())) {
-            all.add(content(key, Optional.of(SelectedVersion.of(gray))));
+            all.add(content(key, Optional.of(SelectedVersion.of(gray, 0))));
         }
         return all;
     }
