@@ -88,7 +88,10 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
             Optional<Fault> invalid =
                     edit instanceof ConfigEdit.Patch patch
                             ? rules.check(patch, edits.acceptsBlank())
-                            : rules.validator().key(key);
+                            : rules.checkName(
+                                    key,
+                                    edit instanceof ConfigEdit.Remove
+                                            || edit instanceof ConfigEdit.Keep);
             FaultException.throwIfPresent(invalid.map(fault -> naming(key, fault)));
             if (!seen.add(key)) {
                 throw FaultException.invalid(

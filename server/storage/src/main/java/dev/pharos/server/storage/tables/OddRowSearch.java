@@ -2,6 +2,7 @@ package dev.pharos.server.storage.tables;
 
 import dev.pharos.core.access.Permission;
 import dev.pharos.core.config.ConfigContent;
+import dev.pharos.core.config.ConfigValidator;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.storage.DatabaseReport.OddRows;
 import dev.pharos.server.storage.connection.ResultRow;
@@ -44,6 +45,7 @@ final class OddRowSearch {
         if (columns.has(FormalTable.NAME)) {
             findConfigs();
             findStaleMd5();
+            findInvalidNames();
         }
         for (String table : WITH_TENANT) {
             if (columns.has(table)) {
@@ -169,6 +171,26 @@ final class OddRowSearch {
                 new Phrase("md5 of another content"),
                 stale.stream().sorted().toList(),
                 MD5_COMPUTED);
+    }
+
+    private void findInvalidNames() throws SQLException {
+        var validator = new ConfigValidator(/* contentMaxBytes= */ 0);
+        List<String> invalid = new ArrayList<>();
+        session.eachSmall(
+                "SELECT id, data_id, group_id, tenant_id FROM "
+                        + columns.readable(FormalTable.NAME)
+                        + " WHERE group_id <> '' ORDER BY id",
+                row -> {
+                    if (validator.key(row.key()).isPresent()) {
+                        invalid.add('"' + row.key().toString() + '"');
+                    }
+                });
+        report(
+                new Phrase("invalid name"),
+                invalid,
+                new Phrase(
+                        "these rows are kept, but clients cannot read or change them; remove them"
+                                + " with pharos config remove"));
     }
 
     private void findUnknownRules() throws SQLException {

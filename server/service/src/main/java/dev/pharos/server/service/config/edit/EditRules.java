@@ -40,7 +40,16 @@ public record EditRules(
      * Validates the names, the sizes and the gray rule of an edit. Returns the first error, if any.
      */
     public Optional<Fault> check(ConfigEdit edit, boolean acceptsBlank) {
-        return validator.key(edit.key()).or(() -> checkParts(edit, acceptsBlank));
+        return checkName(edit.key(), !(edit instanceof Replace || edit instanceof Patch))
+                .or(() -> checkParts(edit, acceptsBlank));
+    }
+
+    /**
+     * Validates the name in an edit. A stored configuration can be removed whatever its name is,
+     * because older versions of Nacos stored names that are invalid.
+     */
+    public Optional<Fault> checkName(ConfigKey key, boolean writesNoContent) {
+        return validator.key(key).filter(_ -> !writesNoContent || stateMachine.view(key).isEmpty());
     }
 
     private Optional<Fault> checkParts(ConfigEdit edit, boolean acceptsBlank) {
