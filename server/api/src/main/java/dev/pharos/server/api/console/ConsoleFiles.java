@@ -41,6 +41,18 @@ public final class ConsoleFiles implements Endpoints {
                     + " console/build.sh, and build Pharos again. The APIs work without the"
                     + " console.\n";
 
+    /**
+     * Sends the browser to the same address with a trailing slash, because the console uses
+     * relative links. A Location header cannot do that: a proxy may serve the console under another
+     * name, which only the browser knows.
+     */
+    private static final String ADDS_SLASH =
+            """
+            <!doctype html><title>Pharos</title><script nonce="__NONCE__">
+            const to = new URL(location); to.pathname += '/'; location.replace(to);
+            </script>
+            """;
+
     private static final String FOR_GOOD = "public, max-age=31536000, immutable";
     private static final Map<String, String> TYPES =
             Map.of("js", "text/javascript;charset=UTF-8", "css", "text/css;charset=UTF-8");
@@ -86,12 +98,9 @@ public final class ConsoleFiles implements Endpoints {
 
     private HttpResponse page(Request request) {
         String path = request.call().path();
-        if (!path.endsWith("/") && !path.endsWith(".html")) {
-            // Redirect to the path with a trailing slash, because the page uses relative links.
-            String folder = path.substring(path.lastIndexOf('/') + 1) + "/";
-            return HttpResponse.empty(302).withHeader("Location", folder);
-        }
-        Optional<byte[]> page = files.apply(PAGE);
+        boolean lacksSlash = !path.endsWith("/") && !path.endsWith(".html");
+        Optional<byte[]> page =
+                files.apply(PAGE).map(bytes -> lacksSlash ? ADDS_SLASH.getBytes(UTF_8) : bytes);
         if (page.isEmpty()) {
             return HttpResponse.text(404, MISSING);
         }

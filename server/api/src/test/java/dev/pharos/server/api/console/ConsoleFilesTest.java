@@ -40,10 +40,13 @@ final class ConsoleFilesTest {
     }
 
     @Test
-    void redirectsToTheFolderOfThePage() {
+    void letsTheBrowserAddTheSlashBecauseAProxyMayRenameThePath() {
         HttpResponse response = get(FILES, "/nacos", Map.of());
-        assertThat(response.status()).isEqualTo(302);
-        assertThat(header(response, "Location")).contains("nacos/");
+
+        assertThat(header(response, "Location")).isEmpty();
+        assertThat(text(response))
+                .contains("to.pathname += '/'")
+                .doesNotContain("nacos", "__NONCE");
     }
 
     @Test
