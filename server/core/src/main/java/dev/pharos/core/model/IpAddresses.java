@@ -32,6 +32,12 @@ public final class IpAddresses {
         return address.equals("127.0.0.1") || address.equals("0:0:0:0:0:0:0:1");
     }
 
+    /** Returns {@code HOST:PORT} as a URL needs it, with an IPv6 address in brackets. */
+    public static String withPort(String host, int port) {
+        boolean isBare = host.indexOf(':') >= 0 && !host.startsWith("[");
+        return (isBare ? "[" + host + "]" : host) + ":" + port;
+    }
+
     /** Returns whether a search text is a part of an address, or is the same address. */
     public static boolean matchesSearch(String address, String search) {
         return address.contains(search) || same(address, search);

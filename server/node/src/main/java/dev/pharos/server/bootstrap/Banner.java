@@ -69,7 +69,9 @@ record Banner(
      */
     String localUrl() {
         return endpoints.url(
-                settings, HostAddressDetector.listenAddress(settings).orElse("127.0.0.1"));
+                settings,
+                HostAddressDetector.listenAddress(settings)
+                        .orElseGet(HostAddressDetector::loopback));
     }
 
     /** Returns the line that follows the banner. The start scripts wait for its English text. */

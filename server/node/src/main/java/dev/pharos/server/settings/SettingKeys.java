@@ -141,7 +141,8 @@ public final class SettingKeys {
                     SettingKey.text("nacos.inetutils.ip-address", "", ADDRESS),
                     "The address that this node announces to other nodes and to clients. It may be"
                             + " the address of a proxy. If empty, the node uses the first IPv4"
-                            + " address of this machine that is neither loopback nor link-local. If"
+                            + " address of this machine that is neither loopback nor link-local."
+                            + " Without such an address, it uses an IPv6 address. If"
                             + " a host name cannot be resolved, the node logs a warning when it"
                             + " starts.",
                     "nacos.server.ip");

@@ -20,7 +20,7 @@ public record NodeAddress(String host, int port) implements Comparable<NodeAddre
 
     @Override
     public String toString() {
-        return host.indexOf(':') < 0 ? host + ":" + port : "[" + host + "]:" + port;
+        return IpAddresses.withPort(host, port);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.pharos.server.api.json;
 
+import dev.pharos.server.spi.NodeAddress;
 import java.net.InetAddress;
 import java.util.Arrays;
 import java.util.Optional;
@@ -42,6 +43,19 @@ public final class IpAddressParser {
                 .flatMap(IpAddressParser::firstIn)
                 .or(() -> headers.apply("X-Real-IP").flatMap(IpAddressParser::firstIn))
                 .orElse(socket);
+    }
+
+    /**
+     * Returns the address that an SDK reports for itself, or else the address of its socket. A
+     * loopback address from another machine is ignored. The Java client reports 127.0.0.1 if its
+     * machine has only IPv6.
+     */
+    public static String reportedAddress(String reported, String socket) {
+        return parse(reported).filter(ip -> !isLoopback(ip) || isLoopback(socket)).orElse(socket);
+    }
+
+    private static boolean isLoopback(String ip) {
+        return new NodeAddress(ip, 0).isLoopback();
     }
 
     private static Optional<String> firstIn(String list) {

@@ -18,6 +18,7 @@ import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Param;
 import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.json.IpAddressParser;
 import dev.pharos.server.api.json.naming.InstanceJson;
 import dev.pharos.server.api.json.naming.ServiceJson;
 import dev.pharos.server.api.net.UdpSender;
@@ -98,7 +99,10 @@ public record DiscoveryEndpoints(
             return completedStage(unknown(request, service));
         }
         ServiceList list =
-                UdpSender.receiver(request.get(UDP_IP).orElse(caller.ip()), request.get(UDP_PORT))
+                UdpSender.receiver(
+                                IpAddressParser.reportedAddress(
+                                        request.get(UDP_IP).orElse(""), caller.ip()),
+                                request.get(UDP_PORT))
                         .filter(_ -> settings.current().isOn(NamingSetting.PUSH))
                         .flatMap(to -> subscriptions.subscribe(caller, service, clusters, to))
                         .orElseGet(() -> instances.query(caller, service, clusters));

@@ -217,8 +217,7 @@ public record NamingOperatorEndpoints(
     }
 
     private HttpResponse owner(Request request) {
-        return Responses.object(
-                request, json -> json.text("responsibleServer", node.host() + ":" + node.port()));
+        return Responses.object(request, json -> json.text("responsibleServer", node.toString()));
     }
 
     private HttpResponse greeting(Request request) {

@@ -158,14 +158,14 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     }
 
     /**
-     * Returns the IP address that the client reports for itself. If it reports no valid address,
+     * Returns the IP address that the client reports for itself. If it reports no usable address,
      * returns the remote address of the connection. Gray releases are matched against the result.
      */
     String ip() {
         String reported = connection.setup().clientIp();
         ParsedIp last = parsedIp;
         if (last == null || !last.reported.equals(reported)) {
-            last = new ParsedIp(reported, IpAddressParser.parse(reported).orElse(socketIp));
+            last = new ParsedIp(reported, IpAddressParser.reportedAddress(reported, socketIp));
             parsedIp = last;
         }
         return last.ip;

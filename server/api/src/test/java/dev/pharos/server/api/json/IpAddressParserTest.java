@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class IpAddressParserTest {
     @Test
@@ -18,5 +20,18 @@ final class IpAddressParserTest {
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void ignoresALongRunOfColonsQuickly() {
         assertThat(IpAddressParser.parse(":".repeat(2 << 20) + "x")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "127.0.0.1, fd00:0:0:0:0:0:0:5, fd00:0:0:0:0:0:0:5",
+        "127.0.1.1, 10.0.0.5, 10.0.0.5",
+        "::1, 10.0.0.5, 10.0.0.5",
+        "unknown, 10.0.0.5, 10.0.0.5",
+        "127.0.0.7, 127.0.0.1, 127.0.0.7",
+        "10.0.0.6, 10.0.0.5, 10.0.0.6"
+    })
+    void ignoresALoopbackAddressFromAnotherMachine(String reported, String socket, String used) {
+        assertThat(IpAddressParser.reportedAddress(reported, socket)).isEqualTo(used);
     }
 }

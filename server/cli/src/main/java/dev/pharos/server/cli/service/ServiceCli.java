@@ -2,6 +2,7 @@ package dev.pharos.server.cli.service;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.pharos.core.model.IpAddresses;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.http.Forms;
@@ -422,6 +423,6 @@ public final class ServiceCli {
     }
 
     private static String address(JsonObject instance) {
-        return instance.text("ip", "") + ":" + instance.text("port", "");
+        return IpAddresses.withPort(instance.text("ip", ""), instance.integer("port", 0));
     }
 }

@@ -1,5 +1,6 @@
 package dev.pharos.server.bootstrap.ports;
 
+import dev.pharos.core.model.IpAddresses;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 import dev.pharos.server.spi.NodeAddress;
@@ -28,11 +29,11 @@ public record AdvertisedEndpoints(String context, String host, int httpPort, int
 
     /** Returns the HTTP address as {@code host:port}. */
     public String http() {
-        return host + ":" + httpPort;
+        return IpAddresses.withPort(host, httpPort);
     }
 
     public String grpc() {
-        return host + ":" + grpcPort;
+        return IpAddresses.withPort(host, grpcPort);
     }
 
     public NodeAddress address() {
@@ -41,8 +42,6 @@ public record AdvertisedEndpoints(String context, String host, int httpPort, int
 
     /** Returns the URL at which the node is reached through the given host name or IP address. */
     public String url(Settings settings, String name) {
-        boolean isBareIpv6 = name.contains(":") && !name.startsWith("[");
-        String socket = (isBareIpv6 ? "[" + name + "]" : name) + ":" + httpPort;
-        return new TlsPorts(settings).scheme() + socket + context;
+        return new TlsPorts(settings).scheme() + IpAddresses.withPort(name, httpPort) + context;
     }
 }

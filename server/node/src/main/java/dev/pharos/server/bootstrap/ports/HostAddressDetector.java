@@ -1,5 +1,6 @@
 package dev.pharos.server.bootstrap.ports;
 
+import dev.pharos.core.model.IpAddresses;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 import java.net.Inet4Address;
@@ -10,17 +11,17 @@ import java.net.UnknownHostException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Determines the address that this node announces to other nodes and clients. */
 public final class HostAddressDetector {
-    private static final String LOCAL = "127.0.0.1";
 
     private HostAddressDetector() {}
 
     /**
      * Returns the address that this node announces. If the settings name no such address, the
-     * listen address is used. If the node listens on all addresses, the machine's first
-     * non-loopback IPv4 address is used.
+     * listen address is used. If the node listens on all addresses, an address of the machine is
+     * {@linkplain #choose chosen}.
      */
     static String announcedAddress(Settings settings) {
         String announced = settings.of(SettingKeys.ANNOUNCED_ADDRESS);
@@ -60,16 +61,27 @@ public final class HostAddressDetector {
 
     private static String detected() {
         try {
-            return NetworkInterface.networkInterfaces()
-                    .sorted(Comparator.comparingInt(NetworkInterface::getIndex))
-                    .flatMap(NetworkInterface::inetAddresses)
-                    .filter(Inet4Address.class::isInstance)
-                    .filter(one -> !one.isLoopbackAddress() && !one.isLinkLocalAddress())
-                    .map(InetAddress::getHostAddress)
-                    .findFirst()
-                    .orElse(LOCAL);
+            return choose(
+                    NetworkInterface.networkInterfaces()
+                            .sorted(Comparator.comparingInt(NetworkInterface::getIndex))
+                            .flatMap(NetworkInterface::inetAddresses));
         } catch (SocketException _) {
-            return LOCAL;
+            return loopback();
         }
+    }
+
+    /** Returns the first IPv4 address that other machines can use, or else such an IPv6 address. */
+    static String choose(Stream<InetAddress> addresses) {
+        return addresses
+                .filter(one -> !one.isLoopbackAddress() && !one.isLinkLocalAddress())
+                .sorted(Comparator.comparing(one -> !(one instanceof Inet4Address)))
+                .map(one -> IpAddresses.canonical(one.getHostAddress()))
+                .findFirst()
+                .orElseGet(HostAddressDetector::loopback);
+    }
+
+    /** Returns 127.0.0.1, or the loopback address of IPv6 on a machine that lacks 127.0.0.1. */
+    public static String loopback() {
+        return InetAddress.getLoopbackAddress().getHostAddress();
     }
 }
