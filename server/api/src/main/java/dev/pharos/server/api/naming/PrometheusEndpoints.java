@@ -4,6 +4,7 @@ import static dev.pharos.server.api.endpoint.Access.APPLICATION;
 import static dev.pharos.server.api.endpoint.Field.pathEnd;
 
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.IpAddresses;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
@@ -78,20 +79,30 @@ public record PrometheusEndpoints(
 
     private static HttpResponse response(
             Collection<EncodedValue<ServiceView>> services, Predicate<ServiceName> wanted) {
-        List<Instance> found =
+        List<Target> found =
                 services.stream()
                         .map(EncodedValue::value)
                         .filter(view -> wanted.test(view.name()))
-                        .flatMap(view -> view.instances().stream())
+                        .flatMap(
+                                view ->
+                                        view.instances().stream()
+                                                .map(one -> new Target(view.name(), one)))
                         .toList();
         return HttpResponse.json(200, JsonWriter.objects(found, PrometheusEndpoints::write));
     }
 
-    private static void write(JsonWriter json, Instance instance) {
+    private record Target(ServiceName service, Instance instance) {}
+
+    /** Prometheus drops labels that begin with {@code __meta_} unless a relabel rule uses them. */
+    private static void write(JsonWriter json, Target target) {
+        Instance instance = target.instance();
         Map<String, String> labels = new TreeMap<>();
         instance.metadata().forEach((name, value) -> labels.put(label(name), value));
+        labels.put("__meta_namespaceId", target.service().namespace().id());
+        labels.put("__meta_groupName", target.service().group());
+        labels.put("__meta_serviceName", target.service().name());
         labels.put("__meta_clusterName", instance.cluster());
-        json.texts("targets", List.of(instance.ip() + ":" + instance.port()))
+        json.texts("targets", List.of(IpAddresses.withPort(instance.ip(), instance.port())))
                 .texts("labels", labels);
     }
 

@@ -152,11 +152,16 @@ final class NodeAssemblyTest {
                     "/nacos/v1/ns/instance?serviceName=s&ip=10.0.0.1&port=80&metadata=my-zone%3Da");
             String target =
                     "200 [{\"targets\":[\"10.0.0.1:80\"],\"labels\":{\"__meta_clusterName\":"
-                            + "\"DEFAULT\",\"my_zone\":\"a\"}}]";
+                            + "\"DEFAULT\",\"__meta_groupName\":\"DEFAULT_GROUP\","
+                            + "\"__meta_namespaceId\":\"public\",\"__meta_serviceName\":\"s\","
+                            + "\"my_zone\":\"a\"}}]";
             String namespace = "/nacos/prometheus/namespaceId/public";
             assertThat(call(node, "GET", "/nacos/prometheus")).isEqualTo(target);
             assertThat(call(node, "GET", namespace + "/service/s")).isEqualTo(target);
             assertThat(call(node, "GET", namespace + "/service/other")).isEqualTo("200 []");
+
+            call(node, "POST", "/nacos/v1/ns/instance?serviceName=six&ip=::1&port=80");
+            assertThat(call(node, "GET", namespace + "/service/six")).contains("[\"[::1]:80\"]");
         }
     }
 
