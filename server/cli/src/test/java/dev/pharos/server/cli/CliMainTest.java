@@ -382,6 +382,16 @@ final class CliMainTest {
                 .contains("the node list is invalid", list + " line 2: 10.0.0.2:x (expected: ");
         assertThat(run("settings", "-m", "cluster", "--set", "pharos.cluster.file=/none").err())
                 .startsWith("pharos: the mode is cluster, but the node list /none is ");
+        assertThat(
+                        run(
+                                        "settings",
+                                        "-m",
+                                        "cluster",
+                                        "--set=pharos.cluster.file=/none",
+                                        "--set=nacos.core.member.lookup.type=address-server")
+                                .err())
+                .contains("does not support an address server")
+                .doesNotContain("standalone");
         assertThat(Json.parse(run("settings", "-m", "both", "--json").out()).textMap())
                 .containsEntry("starts", "false")
                 .hasEntrySatisfying("problem", why -> assertThat(why).startsWith("mode both ("));

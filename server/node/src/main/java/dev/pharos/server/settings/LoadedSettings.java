@@ -381,4 +381,9 @@ public record LoadedSettings(
         }
         return LookalikeCharacters.strip(value);
     }
+
+    /** Returns the warning for settings that expect the node list from an address server. */
+    public Optional<Phrase> addressServerNote() {
+        return notes.stream().filter(UnsupportedFeatures.ADDRESS_SERVER::hasTemplateOf).findFirst();
+    }
 }

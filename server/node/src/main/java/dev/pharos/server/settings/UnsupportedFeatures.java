@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Detects settings that turn on a Nacos feature which Pharos does not support.
@@ -20,6 +21,11 @@ record UnsupportedFeatures(Placeholders placeholders) {
             List.of("nacos.deployment.type", "NACOS_DEPLOYMENT_TYPE");
 
     private static final String LOGIN_TYPE = "nacos(core)?authsystemtype|nacospluginauthtype";
+    static final Phrase ADDRESS_SERVER =
+            new Phrase(
+                    "{name} has no effect: Pharos does not support an address server. List the"
+                            + " nodes of the cluster in conf/cluster.conf or in"
+                            + " nacos.member.list");
 
     /**
      * The settings that turn on unsupported features. They cause only a warning, because the node
@@ -27,23 +33,30 @@ record UnsupportedFeatures(Placeholders placeholders) {
      */
     private static final List<Switch> SWITCHES =
             List.of(
-                    new Switch(
+                    Switch.of(
                             LOGIN_TYPE,
                             "(?!(nacos|ldap|oidc|ldap, *oidc|oidc, *ldap)$).+",
                             new Phrase("plugins; only local accounts can log in")),
-                    new Switch("nacoscoreconfigplugin.+enabled", "true", new Phrase("plugins")),
-                    new Switch(
+                    Switch.of("nacoscoreconfigplugin.+enabled", "true", new Phrase("plugins")),
+                    Switch.of(
                             "nacos(istiomcpserver|extensionnamingistio)enabled",
                             "true",
                             new Phrase("Istio")),
-                    new Switch(
-                            "nacosnamingdnsforwardenabled", "true", new Phrase("DNS forwarding")),
-                    new Switch(
+                    Switch.of("nacosnamingdnsforwardenabled", "true", new Phrase("DNS forwarding")),
+                    Switch.of(
                             "nacosai(mcp)?registryenabled",
                             "true",
                             new Phrase("the MCP registry protocol")),
-                    new Switch("nacosaiardenabled", "true", new Phrase("the ARD protocol")),
-                    new Switch("nacosextplugindirs", ".+", new Phrase("plugins")));
+                    new Switch(
+                            "nacoscorememberlookuptype",
+                            "address-server",
+                            name -> ADDRESS_SERVER.with("name", name)),
+                    new Switch(
+                            "addressserver(domain|url)",
+                            ".+",
+                            name -> ADDRESS_SERVER.with("name", name)),
+                    Switch.of("nacosaiardenabled", "true", new Phrase("the ARD protocol")),
+                    Switch.of("nacosextplugindirs", ".+", new Phrase("plugins")));
 
     /**
      * A setting that turns on a feature.
@@ -51,8 +64,19 @@ record UnsupportedFeatures(Placeholders placeholders) {
      * @param names a pattern for the names of the setting, in lower case and without separators, so
      *     that it also matches environment variables
      * @param values a pattern for the lower-case values that turn on the feature
+     * @param warning returns the warning for a name of the setting
      */
-    private record Switch(String names, String values, Phrase feature) {}
+    private record Switch(String names, String values, Function<String, Phrase> warning) {
+        static Switch of(String names, String values, Phrase feature) {
+            return new Switch(
+                    names,
+                    values,
+                    name ->
+                            new Phrase("{name} has no effect: Pharos does not support {feature}")
+                                    .with("name", name)
+                                    .with("feature", feature));
+        }
+    }
 
     /**
      * Returns a warning for each unsupported feature that is turned on.
@@ -77,12 +101,9 @@ record UnsupportedFeatures(Placeholders placeholders) {
         functionMode(notes);
         ignored.removeAll(FUNCTION_MODE);
         for (String name : placeholders.sources().keySet()) {
-            Optional<Phrase> feature = requestedBy(name);
-            if (feature.isPresent()) {
-                notes.add(
-                        new Phrase("{name} has no effect: Pharos does not support {feature}")
-                                .with("name", name)
-                                .with("feature", feature.get()));
+            Optional<Phrase> warning = requestedBy(name);
+            if (warning.isPresent()) {
+                notes.add(warning.get());
                 ignored.remove(name);
             }
         }
@@ -91,7 +112,7 @@ record UnsupportedFeatures(Placeholders placeholders) {
 
     private Optional<Phrase> requestedBy(String name) {
         String lower = name.toLowerCase(Locale.ROOT);
-        if (!lower.startsWith("nacos")) {
+        if (!lower.startsWith("nacos") && !lower.startsWith("address")) {
             // Skips the regular expressions for unrelated variables, which speeds up the start.
             return Optional.empty();
         }
@@ -99,7 +120,7 @@ record UnsupportedFeatures(Placeholders placeholders) {
         String value = first(List.of(name)).toLowerCase(Locale.ROOT);
         return SWITCHES.stream()
                 .filter(one -> bare.matches(one.names()) && value.matches(one.values()))
-                .map(Switch::feature)
+                .map(one -> one.warning().apply(name))
                 .findFirst();
     }
 

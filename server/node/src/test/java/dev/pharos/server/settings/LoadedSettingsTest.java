@@ -508,4 +508,16 @@ final class LoadedSettingsTest {
     private static SettingSource file(Map<String, String> entries) {
         return new SettingSource(Phrase.of("in a file"), entries, Kind.FILE);
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "nacos.core.member.lookup.type, address-server",
+        "address.server.domain, nodes.example"
+    })
+    void saysWhatReplacesAnAddressServer(String name, String value) throws SettingException {
+        assertThat(read(file(Map.of(name, value))).notes())
+                .singleElement()
+                .asString()
+                .contains(name, "does not support an address server", "conf/cluster.conf");
+    }
 }

@@ -95,6 +95,10 @@ public record SettingsLoader(Arguments.Start start, Path home) {
                 return loaded.with(
                         settings.with(SettingKeys.MEMBER_LIST, service.get()), List.of());
             }
+            // Standalone mode would turn each member of that cluster into a separate registry.
+            if (loaded.addressServerNote().isPresent()) {
+                throw new SettingException(loaded.addressServerNote().get());
+            }
             Phrase remedy =
                     start.script().isPresent()
                             ? new Phrase("type {script} -m standalone")
