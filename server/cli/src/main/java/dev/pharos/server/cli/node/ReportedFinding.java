@@ -12,7 +12,10 @@ import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings.Finding;
 import dev.pharos.server.spi.finding.Impact;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -22,8 +25,11 @@ record ReportedFinding(JsonObject json) {
     private static final Phrase URGENT = new Phrase("  URGENT");
     private static final Phrase REMEDY = new Phrase("  remedy:  ");
     private static final Phrase DETAILS = new Phrase("  details: ");
+    private static final Phrase ALSO = new Phrase("  also at: ");
     private static final Phrase SINCE = new Phrase("  since:   ");
     private static final Phrase NODES = new Phrase("  seen by: ");
+    private static final Phrase DIFFERS =
+            new Phrase("the text differs between the nodes; pharos doctor prints each text");
     private static final Phrase RELATED = new Phrase("  related: ");
 
     /** Returns the findings in a node's health report. */
@@ -57,6 +63,21 @@ record ReportedFinding(JsonObject json) {
                 .map(entry -> JsonWriter.object(json -> FindingJson.write(json, entry)))
                 .map(bytes -> new ReportedFinding(Json.parse(bytes)))
                 .toList();
+    }
+
+    List<String> nodes() {
+        return json.texts("nodes");
+    }
+
+    boolean isConsequence() {
+        return json.flag("consequence", false);
+    }
+
+    /** Returns whether other nodes report the same kind of problem in the other finding. */
+    boolean repeats(ReportedFinding other) {
+        return name().equals(other.name())
+                && !nodes().isEmpty()
+                && Collections.disjoint(nodes(), other.nodes());
     }
 
     String name() {
@@ -102,13 +123,21 @@ record ReportedFinding(JsonObject json) {
      * @param label the text in front of the first line
      */
     List<Phrase> lines(Phrase label) {
+        return lines(label, List.of(this));
+    }
+
+    /** Works like {@link #lines(Phrase)} for a finding that stands for a group of findings. */
+    List<Phrase> lines(Phrase label, List<ReportedFinding> group) {
+        Phrase seen =
+                NODES.plus(
+                        Phrase.list(group.stream().flatMap(one -> one.nodes().stream()).toList()));
         Phrase first =
                 FIRST_LINE
                         .with("name", name())
                         .with("place", text("place", "place"))
                         .with("summary", text("summary", "cause").map(Words::withLocalTimes));
-        if (json.flag("consequence", false)) {
-            return List.of(RELATED.plus(first));
+        if (isConsequence()) {
+            return List.of(RELATED.plus(first).plus(group.size() > 1 ? seen : Phrase.EMPTY));
         }
         List<Phrase> lines = new ArrayList<>();
         lines.add(label.plus(first).plus(json.flag("urgent", false) ? URGENT : Phrase.EMPTY));
@@ -116,9 +145,21 @@ record ReportedFinding(JsonObject json) {
         IntStream.range(0, json.texts("details").size())
                 .mapToObj(i -> Phrase.computed(language -> texts(language).texts("details").get(i)))
                 .forEach(detail -> lines.add(DETAILS.plus(detail)));
+        Set<String> places = new HashSet<>(Set.of(json.text("place", "")));
+        List<Phrase> elsewhere =
+                group.stream()
+                        .filter(one -> places.add(one.json.text("place", "")))
+                        .map(one -> one.text("place", "place"))
+                        .toList();
+        if (!elsewhere.isEmpty()) {
+            lines.add(ALSO.plus(Phrase.list(elsewhere)));
+        }
+        if (group.stream().anyMatch(one -> !one.json.text("cause").equals(json.text("cause")))) {
+            lines.add(DETAILS.plus(DIFFERS));
+        }
         json.text("since").ifPresent(time -> lines.add(SINCE.plus(Words.withLocalTimes(time))));
         if (json.has("nodes")) {
-            lines.add(NODES.plus(Phrase.list(json.texts("nodes"))));
+            lines.add(seen);
         }
         return lines;
     }

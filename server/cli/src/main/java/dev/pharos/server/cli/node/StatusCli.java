@@ -129,7 +129,7 @@ public final class StatusCli implements Callable<Integer> {
                             "login: nobody has logged in yet; pharos user reset nacos prints a"
                                     + " password"));
         }
-        findings.forEach(one -> one.lines(new Phrase("finding: ")).forEach(command::line));
+        FindingGroup.lines(findings, new Phrase("finding: ")).forEach(command::line);
         boolean good = ready && (refused.isEmpty() || !durable);
         return good ? 0 : ExitCodes.NEGATIVE;
     }
@@ -214,6 +214,7 @@ public final class StatusCli implements Callable<Integer> {
         for (String member : List.of("name", "place", "cause", "remedy", "since")) {
             json.text(member, finding.json().text(member, ""));
         }
+        json.texts("nodes", finding.nodes());
     }
 
     /** Calls each member that is not up unreachable, as the console and the findings do. */
