@@ -113,7 +113,7 @@ test('a gray release shows in the list, the editor and the dialogs', async () =>
   await page.getByRole('tab', { name: 'Listeners' }).click();
   await expect
     .poll(() => page.locator('.address').allInnerTexts(), WAIT)
-    .toEqual([1, 2, 3, 10].map((last) => `127.0.1.${last}`));
+    .toEqual([1, 2, 3, 10].map((last): unknown => expect.stringMatching(`^127.0.1.${last}:\\d+$`)));
   await look(page, 'listeners');
   await page.getByRole('link', { name: 'Overview' }).click();
   await page.getByRole('link', { name: 'Connected clients 4' }).waitFor();

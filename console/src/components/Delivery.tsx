@@ -5,7 +5,8 @@ import type { ConfigKey } from '../api/types';
 import { useTranslation } from '../i18n';
 import { BY_ADDRESS, GrayDoubts, isDoubtful } from './Departures';
 import { explain } from './Failure';
-import { plain } from './text';
+import { ServicesAtAddress } from './ServicesAtAddress';
+import { plain, withPort } from './text';
 
 /** No event tells that a client has fetched a content, or has begun to listen. */
 const LAGGING_POLL_MILLIS = 1_000;
@@ -89,8 +90,9 @@ function Laggards({ counts, namesConfigs }: { counts: Counts; namesConfigs: bool
         <ul className="laggards" tabIndex={0} aria-label={t('Listeners that lag')}>
           {lagging.map((one, index) => (
             <li key={index}>
-              <code>{plain(one.ip)}</code>
+              <code>{withPort(one)}</code>
               {one.app !== '' && <span>{plain(one.app)}</span>}
+              <ServicesAtAddress registered={one.registered} />
               {namesConfigs && <span>{plain(one.dataId)}</span>}
               <Tag>
                 {one.pending

@@ -39,3 +39,9 @@ export function addressesIn(text: string): string[] {
 /** Returns who has made a change, and from where. */
 export const authorOf = ({ user, ip }: { user: string; ip: string }, t: Translate): string =>
   plain([t.user(user), ip].filter((part) => part !== '').join(' · '));
+
+/** Returns an address for display, with an IPv6 address in brackets. The port 0 means "unknown". */
+export function withPort({ ip, port }: { ip: string; port: number }): string {
+  if (!(port > 0)) return plain(ip);
+  return plain(`${ip.includes(':') && !ip.startsWith('[') ? `[${ip}]` : ip}:${port}`);
+}

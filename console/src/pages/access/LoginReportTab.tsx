@@ -3,7 +3,8 @@ import { Alert, Button, Tag } from 'antd';
 import { clearLoginReport, readLoginReport, type MissingRight, type ReportingNode } from '../../api/access';
 import { DataTable } from '../../components/DataTable';
 import { Name } from '../../components/Name';
-import { plain } from '../../components/text';
+import { ServicesAtAddress } from '../../components/ServicesAtAddress';
+import { plain, withPort } from '../../components/text';
 import { Time } from '../../components/Time';
 import { clock } from '../../components/time';
 import { useConfirm } from '../../components/useConfirm';
@@ -67,8 +68,16 @@ export function LoginReportTab() {
         rowKey={(one) => JSON.stringify(one)}
         empty={t('No client is listed.')}
         columns={[
-          { title: t('Application'), render: (_, one) => <Name text={one.app} /> },
-          { title: t('Address'), render: (_, one) => plain(one.ip) },
+          {
+            title: t('Application'),
+            render: (_, one) => (
+              <>
+                <Name text={one.app} />
+                <ServicesAtAddress registered={one.registered} />
+              </>
+            ),
+          },
+          { title: t('Address'), render: (_, one) => withPort(one) },
           { title: t('Client'), render: (_, one) => <Name text={one.agent} /> },
           { title: t('User'), render: (_, one) => plain(one.user || `(${t.field(one, 'failure')})`) },
           {

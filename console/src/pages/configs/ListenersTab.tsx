@@ -5,7 +5,8 @@ import { listListeningClients } from '../../api/configs';
 import type { ConfigDetail, ConfigKey, GrayRelease, ListeningClient } from '../../api/types';
 import { DataTable } from '../../components/DataTable';
 import { Name } from '../../components/Name';
-import { plain } from '../../components/text';
+import { ServicesAtAddress } from '../../components/ServicesAtAddress';
+import { plain, withPort } from '../../components/text';
 import { useTranslation } from '../../i18n';
 
 /** No event tells that a client has fetched the content, or has begun to listen. */
@@ -42,10 +43,18 @@ export function ListenersTab({ place, current, grays }: Props) {
       rowKey={(one) => `${one.ip}:${one.port} ${one.app} ${one.agent}`}
       empty={t('No client listens to this configuration now.')}
       columns={[
-        { title: t('Application'), render: (_, one) => <Name text={one.app || '–'} /> },
+        {
+          title: t('Application'),
+          render: (_, one) => (
+            <>
+              <Name text={one.app || '–'} />
+              <ServicesAtAddress registered={one.registered} />
+            </>
+          ),
+        },
         {
           title: t('Address'),
-          render: (_, one) => <span className="address">{plain(one.ip)}</span>,
+          render: (_, one) => <span className="address">{withPort(one)}</span>,
         },
         { title: t('Version'), responsive: ['lg'], render: (_, one) => plain(one.agent) },
         { title: 'MD5', responsive: ['md'], render: (_, one) => <code>{plain(one.md5)}</code> },

@@ -1,6 +1,6 @@
 import { Alert } from 'antd';
 import type { MissingRight } from '../../api/access';
-import { plain } from '../../components/text';
+import { plain, withPort } from '../../components/text';
 import { clock } from '../../components/time';
 import { useTranslation } from '../../i18n';
 
@@ -21,7 +21,7 @@ export function RefusedClients({ refusals }: { refusals: MissingRight[] }) {
               ? 'Refused reads from {client}: {count} in total, the last at {time} ({reason})'
               : 'Refused registrations or heartbeats from {client}: {count} in total, the last at {time} ({reason})',
             {
-              client: plain(one.app ? `${one.app} (${one.ip})` : one.ip),
+              client: one.app ? `${plain(one.app)} (${withPort(one)})` : withPort(one),
               count: one.refused,
               time: clock(one.lastAt),
               reason: one.user

@@ -76,7 +76,8 @@ final class LoginReportTest {
         try (GrpcTestClient client = site.connect("AUTH_DISABLED")) {
             assertThat(LoginSite.subscribe(client)).contains("\"resultCode\":200");
             assertThat(site.cliAsOperator("login-report --clear").text())
-                    .containsPattern("127.0.0.7 .* r public:G:naming/orders +connected .*no login");
+                    .containsPattern(
+                            "127.0.0.7:\\d+ .* r public:G:naming/orders +connected .*no login");
             client.useToken(site.createToken("shop", "apps", ""));
             client.ask("SubscribeServiceRequest", LoginSite.SERVICE.replace("orders", "other"));
             assertThat(site.cliAsOperator("login-report --clear").text())

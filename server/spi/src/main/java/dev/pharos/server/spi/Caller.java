@@ -23,6 +23,7 @@ import java.util.function.Supplier;
  * @param usesAiApi whether the request is about MCP servers, agents, skills or prompts. Permissions
  *     for {@code ai/*} apply only to such requests.
  * @param socketIp the address that the connection comes from, which may be a proxy
+ * @param port the port that the gRPC connection comes from
  */
 public record Caller(
         String ip,
@@ -33,7 +34,8 @@ public record Caller(
         Optional<String> token,
         Deadline deadline,
         boolean usesAiApi,
-        String socketIp) {
+        String socketIp,
+        ClientPort port) {
     /**
      * The user name of a caller who has access to the node's data folder. This caller has all
      * rights.
@@ -56,7 +58,17 @@ public record Caller(
 
     /** Creates a caller without an unverified token. */
     public Caller(String ip, String agent, String app, Principal principal, String claimedIp) {
-        this(ip, agent, app, principal, claimedIp, Optional.empty(), Deadline.CLIENT, false, ip);
+        this(
+                ip,
+                agent,
+                app,
+                principal,
+                claimedIp,
+                Optional.empty(),
+                Deadline.CLIENT,
+                false,
+                ip,
+                ClientPort.NONE);
     }
 
     /** Returns the authenticated user, or an empty string if no login is required. */
@@ -79,25 +91,42 @@ public record Caller(
                         sent.get(),
                         deadline,
                         usesAiApi,
-                        socketIp)
+                        socketIp,
+                        port)
                 : this;
     }
 
     public Caller with(Principal known) {
         return new Caller(
-                ip, agent, app, known, claimedIp, Optional.empty(), deadline, usesAiApi, socketIp);
+                ip,
+                agent,
+                app,
+                known,
+                claimedIp,
+                Optional.empty(),
+                deadline,
+                usesAiApi,
+                socketIp,
+                port);
     }
 
     public Caller with(Deadline other) {
-        return new Caller(ip, agent, app, principal, claimedIp, token, other, usesAiApi, socketIp);
+        return new Caller(
+                ip, agent, app, principal, claimedIp, token, other, usesAiApi, socketIp, port);
     }
 
     public Caller inAiApi() {
-        return new Caller(ip, agent, app, principal, claimedIp, token, deadline, true, socketIp);
+        return new Caller(
+                ip, agent, app, principal, claimedIp, token, deadline, true, socketIp, port);
     }
 
     public Caller from(String socket) {
-        return new Caller(ip, agent, app, principal, claimedIp, token, deadline, usesAiApi, socket);
+        return from(socket, port);
+    }
+
+    public Caller from(String socket, ClientPort other) {
+        return new Caller(
+                ip, agent, app, principal, claimedIp, token, deadline, usesAiApi, socket, other);
     }
 
     /**

@@ -33,6 +33,7 @@ import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.transfer.ConfigTransfers;
 import dev.pharos.server.service.Page;
+import dev.pharos.server.service.ServicesByAddress;
 import dev.pharos.server.service.config.ConfigAttributes;
 import dev.pharos.server.service.config.ConfigListener;
 import dev.pharos.server.service.config.ConfigSearch;
@@ -60,6 +61,7 @@ public record ConsoleConfigEndpoints(
         ConfigListService lists,
         ConfigVersionService versions,
         ClientDirectory clients,
+        ServicesByAddress services,
         ConfigTransfers transfers)
         implements Endpoints {
     private static final Comparator<ListeningClient> BY_PROGRAM =
@@ -354,13 +356,17 @@ public record ConsoleConfigEndpoints(
         List<GrayRelease> grays = grays(request);
         var survey = StageFailures.await(clients.listeningClients(request.get(KEY)));
         List<ListeningClient> all = survey.found().stream().sorted(BY_PROGRAM).toList();
+        Page<ConfigListener> page =
+                Page.of(all, request.get(PAGE))
+                        .map(one -> ConfigListener.of(one.client(), one.md5()));
+        var registered =
+                services.find(request.caller(), page.items().stream().map(ConfigListener::ip));
         return new ListenerPage(
                 all.stream()
                         .filter(one -> grays.stream().anyMatch(gray -> isOnGray(one, gray)))
                         .count(),
                 survey.silent().stream().map(NodeAddress::toString).toList(),
-                Page.of(all, request.get(PAGE))
-                        .map(one -> ConfigListener.of(one.client(), one.md5())));
+                page.map(one -> one.with(registered)));
     }
 
     /**

@@ -46,7 +46,8 @@ public record LoginRefusals(LoginService logins, Consumer<Refusal> log) {
                         .map(
                                 ip ->
                                         new Caller(ip, sender.agent(), sender.app(), "")
-                                                .with(sender.deadline()))
+                                                .with(sender.deadline())
+                                                .from(ip, sender.port()))
                         .orElse(sender);
         if (fault.equals(LoginService.NO_LOGIN)) {
             log.accept(Refusal.ofLogin(caller, need.cause(), need.summary(), right));

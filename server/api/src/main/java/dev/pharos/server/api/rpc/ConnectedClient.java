@@ -21,6 +21,7 @@ import dev.pharos.server.service.config.ListenedConfig;
 import dev.pharos.server.service.config.listen.ListenSession;
 import dev.pharos.server.spi.BufferBudget;
 import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.ClientPort;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.client.ChangeEvent;
 import dev.pharos.server.spi.client.ClientCache;
@@ -65,6 +66,7 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     private final ConnectionLogin login;
     private volatile @Nullable ParsedIp parsedIp;
     private final String socketIp;
+    private final ClientPort port;
     private final ClientId id;
     private final RpcDispatcher.Services services;
     private final ListEncoder encoder;
@@ -109,6 +111,7 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
         this.connection = connection;
         this.login = new ConnectionLogin(connection);
         this.socketIp = connection.remote().getAddress().getHostAddress();
+        this.port = new ClientPort(connection.remote().getPort());
         this.id = ClientId.connection(connection.id());
         this.services = services;
         this.encoder = encoder;
@@ -137,6 +140,7 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
 
     /** Ends the records about the connection. */
     void disconnected() {
+        port.markClosed();
         session.end(ListenSession.Ending.of(connection.end()));
         services.configs().listeners().noteDisconnect(connection.id());
     }
@@ -218,7 +222,7 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
 
     /** Returns the caller of a request that has not been authenticated yet. */
     Caller caller() {
-        return new Caller(ip(), connection.setup().clientVersion(), app(), "").from(socketIp);
+        return new Caller(ip(), connection.setup().clientVersion(), app(), "").from(socketIp, port);
     }
 
     BufferBudget.Holding holding() {

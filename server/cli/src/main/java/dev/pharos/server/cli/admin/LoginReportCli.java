@@ -1,5 +1,6 @@
 package dev.pharos.server.cli.admin;
 
+import dev.pharos.core.model.IpAddresses;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.client.OpsClient;
@@ -61,7 +62,7 @@ public final class LoginReportCli implements Callable<Integer> {
 
             command.listing(entries)
                     .column(new Phrase("APPLICATION"), one -> one.client().app())
-                    .column(new Phrase("ADDRESS"), one -> one.client().ip())
+                    .column(new Phrase("ADDRESS"), one -> address(one.client()))
                     .column(new Phrase("CLIENT"), one -> one.client().agent())
                     .column(new Phrase("LACKS"), LoginReportCli::lacks)
                     .column(
@@ -72,6 +73,9 @@ public final class LoginReportCli implements Callable<Integer> {
                                             : Words.time(one.lastAt()))
                     .column(new Phrase("REFUSED"), LoginReport.Entry::refused)
                     .column(new Phrase("USER"), one -> user(one.client()))
+                    .column(
+                            new Phrase("SERVICES AT ADDRESS"),
+                            one -> Words.services(one.registered()))
                     .print();
         }
         List<ReportingNode> nodes = report.nodes();
@@ -102,6 +106,10 @@ public final class LoginReportCli implements Callable<Integer> {
                                     + " nacos.core.auth.enabled=true."));
         }
         return report.complete() && entries.isEmpty() ? 0 : ExitCodes.NEGATIVE;
+    }
+
+    private static String address(LoginReport.Client client) {
+        return client.port() == 0 ? client.ip() : IpAddresses.withPort(client.ip(), client.port());
     }
 
     private static Object lacks(LoginReport.Entry entry) {

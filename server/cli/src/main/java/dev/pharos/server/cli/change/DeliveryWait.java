@@ -11,6 +11,7 @@ import dev.pharos.server.api.review.RequestDetail.ChangedVersion;
 import dev.pharos.server.api.review.RequestSummary;
 import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.output.Progress;
+import dev.pharos.server.cli.output.Words;
 import dev.pharos.server.service.config.ConfigListener;
 import dev.pharos.server.service.review.DeliveryService.Delivery;
 import dev.pharos.server.service.review.DeliveryService.LaggingListener;
@@ -154,6 +155,14 @@ public record DeliveryWait(
                                     .with("address", address(one.client()))
                                     .with("program", program)
                                     .with("name", one.name());
+            if (one.client().registered().isPresent()) {
+                line =
+                        line.plus(
+                                new Phrase("; services at this address: {services}")
+                                        .with(
+                                                "services",
+                                                Words.services(one.client().registered())));
+            }
             Phrase away = new Phrase("; the client was notified, but has not polled again yet");
             Phrase pending =
                     new Phrase(

@@ -10,6 +10,7 @@ import dev.pharos.server.cli.change.StoredConfigs;
 import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
+import dev.pharos.server.cli.output.Words;
 import dev.pharos.server.service.config.ConfigListener;
 import dev.pharos.server.service.review.DeliveryService.Delivery;
 import java.io.IOException;
@@ -59,6 +60,9 @@ final class ConfigListenersCli implements Callable<Integer> {
                     .column(new Phrase("APP"), ConfigListener::app)
                     .column(new Phrase("CLIENT"), ConfigListener::agent)
                     .column(new Phrase("HAS"), one -> content(one.md5(), md5, grays))
+                    .column(
+                            new Phrase("SERVICES AT ADDRESS"),
+                            one -> Words.services(one.registered()))
                     .print();
         }
         if (md5.isPresent() || !listeners.isEmpty()) {

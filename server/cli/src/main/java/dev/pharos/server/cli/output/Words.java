@@ -2,13 +2,16 @@ package dev.pharos.server.cli.output;
 
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.core.model.ServiceName;
 import dev.pharos.server.files.Platform;
+import dev.pharos.server.spi.client.RegisteredServices;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Formats the names, numbers and times that several commands print. */
@@ -79,5 +82,20 @@ public final class Words {
     /** Returns the English texts, for the output of {@code --json}. */
     public static List<String> english(List<Phrase> texts) {
         return texts.stream().map(Phrase::english).toList();
+    }
+
+    /** Names the services at a client's address. The result is empty if there are none. */
+    public static Phrase services(Optional<RegisteredServices> registered) {
+        if (registered.isEmpty()) {
+            return Phrase.EMPTY;
+        }
+        List<ServiceName> named = registered.get().services();
+        Phrase names = Phrase.list(named.stream().map(ServiceName::name).toList());
+        int others = registered.get().count() - named.size();
+        return others == 0
+                ? names
+                : new Phrase("{named} and {others} more")
+                        .with("named", names)
+                        .with("others", others);
     }
 }

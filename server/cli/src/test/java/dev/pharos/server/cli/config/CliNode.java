@@ -55,7 +55,7 @@ public final class CliNode implements AutoCloseable {
     }
 
     /** A test cannot set PHAROS_USER, so each user gets a data folder with a token. */
-    private CliNode(Path folder, Settings settings) throws Exception {
+    CliNode(Path folder, Settings settings) throws Exception {
         this.node = new RunningNode(settings);
         this.folder = folder;
         String admin = node.admin();

@@ -169,12 +169,13 @@ public final class HttpApis {
         ofClients.addAll(naming(clients, udp));
         ofClients.addAll(configs(clients, bodies, transfers));
         ofClients.addAll(
-                services.reviews().operations(console.effects, clients, transfers, bodies));
-        ofClients.addAll(
-                Operation.of(
-                        "MCP servers",
-                        new McpEndpoints(services.mcpServers()),
-                        new McpClientEndpoints(services.mcpServers())));
+                services.reviews()
+                        .operations(
+                                console.effects,
+                                clients,
+                                node.servicesByAddress(),
+                                transfers,
+                                bodies));
         ofClients.addAll(Operation.of("Recovery from applications", Recovery.start(node, clients)));
         ofClients.addAll(Operation.of("Agents", new AgentEndpoints(services.agents())));
         AssetService assets = services.assets();

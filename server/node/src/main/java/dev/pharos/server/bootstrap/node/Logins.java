@@ -78,6 +78,7 @@ record Logins(
                 node.cluster()
                         .map(cluster -> PeerLoginReports.open(cluster.network(), here::read))
                         .orElse((_, query) -> here.read(query));
-        return new LoginReportService(accounts.access(), node.view(), here, peers);
+        return new LoginReportService(
+                accounts.access(), node.view(), here, peers, node.servicesByAddress());
     }
 }

@@ -19,11 +19,13 @@ import dev.pharos.server.cluster.replication.EphemeralReplication;
 import dev.pharos.server.cluster.replication.EphemeralSnapshots;
 import dev.pharos.server.cluster.transport.PeerConnections;
 import dev.pharos.server.folder.DiskCheck;
+import dev.pharos.server.folder.LastBackup;
 import dev.pharos.server.metrics.Meters;
 import dev.pharos.server.metrics.PeerMeter;
 import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.service.CommandWriter;
 import dev.pharos.server.service.DecisionLog;
+import dev.pharos.server.service.ServicesByAddress;
 import dev.pharos.server.service.account.AccountSync;
 import dev.pharos.server.service.memory.MemoryMonitor;
 import dev.pharos.server.settings.SettingException;
@@ -60,6 +62,7 @@ final class NodeCore {
     private final ComponentSettings componentSettings;
     private final NodeComponents components;
     private final Findings findings;
+    private final LastBackup lastBackup;
     private final Optional<ClusterRuntime> cluster;
     private final ListenPorts ports;
     private final AdvertisedEndpoints endpoints;
@@ -89,6 +92,7 @@ final class NodeCore {
         this.components = components;
         componentSettings = new ComponentSettings(settings);
         findings = components.findings();
+        lastBackup = new LastBackup(components.ephemeralSnapshot().map(Path::getParent));
         cluster = components.cluster();
         ports = ListenPorts.of(settings);
         endpoints = AdvertisedEndpoints.of(settings, ports);
@@ -287,6 +291,14 @@ final class NodeCore {
 
     DurableLog log() {
         return log;
+    }
+
+    ServicesByAddress servicesByAddress() {
+        return new ServicesByAddress(services.accounts().access(), state.naming());
+    }
+
+    LastBackup lastBackup() {
+        return lastBackup;
     }
 
     NodeServices services() {

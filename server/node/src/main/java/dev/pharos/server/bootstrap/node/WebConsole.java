@@ -262,6 +262,7 @@ final class WebConsole {
                         new ConfigListService(services.configs(), configs, access),
                         new ConfigVersionService(services.configs()),
                         clients,
+                        node.servicesByAddress(),
                         transfers),
                 new CompareEndpoint(
                         new ConfigCompareService(services.namespaces(), configs, access)),

@@ -13,6 +13,7 @@ import dev.pharos.server.api.transfer.ConfigTransfers;
 import dev.pharos.server.bootstrap.storage.DurableLog;
 import dev.pharos.server.service.CommandWriter;
 import dev.pharos.server.service.DecisionLog;
+import dev.pharos.server.service.ServicesByAddress;
 import dev.pharos.server.service.config.ConfigService;
 import dev.pharos.server.service.config.PastStates;
 import dev.pharos.server.service.config.edit.ApprovedChanges;
@@ -114,6 +115,7 @@ public record ReviewServices(
     public List<Operation> operations(
             EffectService effects,
             ClientDirectory clients,
+            ServicesByAddress services,
             ConfigTransfers transfers,
             ConfigBodies bodies) {
         return Operation.of(
@@ -123,6 +125,7 @@ public record ReviewServices(
                 new ProtectionEndpoints(protections),
                 new GrayEndpoints(grays),
                 new DeliveryEndpoints(
-                        new DeliveryService(effects.configs(), clients, effects), requests));
+                        new DeliveryService(effects.configs(), clients, effects, services),
+                        requests));
     }
 }

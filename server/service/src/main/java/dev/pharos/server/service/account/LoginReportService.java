@@ -6,6 +6,7 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.Resource;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.server.service.AccessControl;
+import dev.pharos.server.service.ServicesByAddress;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.JsonWord;
 import dev.pharos.server.spi.StageFailures;
@@ -27,11 +28,16 @@ import java.util.stream.Stream;
 
 /** Combines the login reports of all nodes. Thread-safe. */
 public record LoginReportService(
-        AccessControl access, ClusterView view, Local here, LoginReport.Peers peers) {
+        AccessControl access,
+        ClusterView view,
+        Local here,
+        LoginReport.Peers peers,
+        ServicesByAddress services) {
 
     private static final Comparator<LoginReport.Client> CLIENTS =
             Comparator.comparing(LoginReport.Client::app)
                     .thenComparing(LoginReport.Client::ip)
+                    .thenComparingInt(LoginReport.Client::port)
                     .thenComparing(LoginReport.Client::agent)
                     .thenComparing(LoginReport.Client::user)
                     .thenComparing(one -> one.failure().english());
@@ -126,8 +132,14 @@ public record LoginReportService(
         }
 
         List<ReportingNode> nodes = answers.stream().map(ReportingNode::of).toList();
+        List<LoginReport.Entry> entries = merge(answers);
+        var registered = services.find(caller, entries.stream().map(one -> one.client().ip()));
         return new Combined(
-                nodes.stream().allMatch(ReportingNode::isComplete), nodes, merge(answers));
+                nodes.stream().allMatch(ReportingNode::isComplete),
+                nodes,
+                entries.stream()
+                        .map(one -> one.with(registered.apply(one.client().ip())))
+                        .toList());
     }
 
     /** Returns the refused requests for a service. Blocks until all nodes have answered. */

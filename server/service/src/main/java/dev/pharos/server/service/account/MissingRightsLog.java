@@ -2,17 +2,18 @@ package dev.pharos.server.service.account;
 
 import dev.pharos.server.service.MissingRights;
 import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.ClientPort;
 import dev.pharos.server.spi.Principal;
 import dev.pharos.server.spi.login.LoginReport;
-import java.util.Collections;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Collects this node's {@link LoginReport} in memory. It keeps at most {@value #ENTRIES_MAX}
@@ -39,23 +40,27 @@ public final class MissingRightsLog implements MissingRights {
         /**
          * The references are weak, so that the report does not keep closed connections in memory.
          */
-        private final Set<Principal.Observed.Connection> connections =
-                Collections.newSetFromMap(new WeakHashMap<>(2));
+        private final Map<Principal.Observed.Connection, ClientPort> connections =
+                new WeakHashMap<>(2);
 
         private Predicate<Principal> isHeldBy = _ -> false;
         private Optional<Principal> principal = Optional.empty();
         private long lastMillis;
 
         boolean isConnected() {
-            return connectedLogin().isPresent();
+            return !connectedLogins().isEmpty();
         }
 
-        /** Returns the latest login of an open connection that still lacks the right. */
-        Optional<Principal.Observed> connectedLogin() {
-            return connections.stream()
-                    .flatMap(connection -> connection.latestLogin().stream())
-                    .filter(login -> login.enforced().filter(isHeldBy).isEmpty())
-                    .findFirst();
+        /** Returns the latest login of each open connection that still lacks the right, by port. */
+        Map<Integer, Principal.Observed> connectedLogins() {
+            Map<Integer, Principal.Observed> logins = new HashMap<>();
+            connections.forEach(
+                    (connection, port) ->
+                            connection
+                                    .latestLogin()
+                                    .filter(login -> login.enforced().filter(isHeldBy).isEmpty())
+                                    .ifPresent(login -> logins.put(port.number(), login)));
+            return logins;
         }
     }
 
@@ -75,7 +80,7 @@ public final class MissingRightsLog implements MissingRights {
         Seen seen = findOrAdd(key);
         seen.lastMillis = clock.getAsLong();
         seen.principal = login.enforced();
-        seen.connections.add(login.connection());
+        seen.connections.put(login.connection(), ReportTexts.port(caller));
         // The predicate keeps the full resource name in memory, so it is not stored for long names.
         if (right.resource().length() <= ReportTexts.TEXT_MAX && entries.containsKey(key)) {
             seen.isHeldBy = right.isHeldBy();
@@ -108,7 +113,7 @@ public final class MissingRightsLog implements MissingRights {
     synchronized LoginReport report(LoginReport.Mode mode) {
         List<LoginReport.Entry> listed =
                 entries.entrySet().stream()
-                        .flatMap(one -> entry(one.getKey(), one.getValue()).stream())
+                        .flatMap(one -> entries(one.getKey(), one.getValue()))
                         .toList();
         return new LoginReport(mode, sinceMillis, overflow.isPresent(), listed);
     }
@@ -116,23 +121,28 @@ public final class MissingRightsLog implements MissingRights {
     /**
      * A connected client may have logged in since its request, so its entry shows its latest login.
      */
-    private static Optional<LoginReport.Entry> entry(Key key, Seen seen) {
-        Optional<Principal.Observed> connected = seen.connectedLogin();
-        if (connected.isEmpty() && seen.principal.filter(seen.isHeldBy).isPresent()) {
-            return Optional.empty();
-        }
+    private static Stream<LoginReport.Entry> entries(Key key, Seen seen) {
         LoginReport.Client first = key.client();
-        LoginReport.Client client =
-                connected
-                        .map(login -> client(first.app(), first.ip(), first.agent(), login))
-                        .orElse(first);
-        return Optional.of(
-                new LoginReport.Entry(
-                        client,
-                        key.action(),
-                        key.resource(),
-                        seen.lastMillis,
-                        connected.isPresent(),
-                        /* refused= */ 0));
+        List<LoginReport.Client> clients = new ArrayList<>();
+        seen.connectedLogins()
+                .forEach(
+                        (port, login) ->
+                                clients.add(
+                                        client(first.app(), first.ip(), first.agent(), login)
+                                                .at(port)));
+        boolean isConnected = !clients.isEmpty();
+        if (!isConnected && seen.principal.filter(seen.isHeldBy).isEmpty()) {
+            clients.add(first);
+        }
+        return clients.stream()
+                .map(
+                        client ->
+                                new LoginReport.Entry(
+                                        client,
+                                        key.action(),
+                                        key.resource(),
+                                        seen.lastMillis,
+                                        isConnected,
+                                        /* refused= */ 0));
     }
 }

@@ -1,10 +1,13 @@
 package dev.pharos.server.service.account;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.Resource;
 import dev.pharos.server.service.MissingRights.Needed;
 import dev.pharos.server.service.Refusal;
 import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.ClientPort;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings;
@@ -46,7 +49,11 @@ public final class RefusalLog {
     private final Map<Counter, Long> counters = new HashMap<>();
     private boolean isTruncated;
 
-    private record Key(LoginReport.Client client, String action, String resource) {}
+    private record Key(LoginReport.Client client, ClientPort port, String action, String resource) {
+        boolean hasEnded() {
+            return port.number() == 0 && !port.equals(ClientPort.NONE);
+        }
+    }
 
     /**
      * The refusals of one key.
@@ -58,7 +65,16 @@ public final class RefusalLog {
             long lastMillis,
             long lastSteadyMillis,
             long requests,
-            BooleanSupplier isSolved) {}
+            BooleanSupplier isSolved) {
+        Seen followedBy(Seen later) {
+            return new Seen(
+                    later.account,
+                    later.lastMillis,
+                    later.lastSteadyMillis,
+                    requests + later.requests,
+                    later.isSolved);
+        }
+    }
 
     private record Counter(RefusalCause cause, String app, String address) {}
 
@@ -88,10 +104,20 @@ public final class RefusalLog {
                 right.resource().length() <= ReportTexts.TEXT_MAX
                         ? () -> right.isHeldBy().test(caller.principal())
                         : () -> false;
-        add(new Key(client, right.action(), ReportTexts.text(right.resource())), refusal, isSolved);
+        add(
+                new Key(
+                        client,
+                        ReportTexts.port(caller),
+                        right.action(),
+                        ReportTexts.text(right.resource())),
+                refusal,
+                isSolved);
     }
 
     private synchronized void add(Key key, Refusal refusal, BooleanSupplier isSolved) {
+        if (key.port().number() != 0 && !entries.containsKey(key)) {
+            mergeEndedConnections();
+        }
         Seen before = entries.remove(key);
         entries.put(
                 key,
@@ -112,6 +138,16 @@ public final class RefusalLog {
         counters.merge(fits ? own : new Counter(refusal.cause(), OTHER, OTHER), 1L, Long::sum);
     }
 
+    /** Keeps an application that restarts again and again from filling the log. */
+    private void mergeEndedConnections() {
+        for (Key ended : entries.keySet().stream().filter(Key::hasEnded).toList()) {
+            entries.merge(
+                    new Key(ended.client(), ClientPort.NONE, ended.action(), ended.resource()),
+                    requireNonNull(entries.remove(ended)),
+                    Seen::followedBy);
+        }
+    }
+
     synchronized void clear() {
         entries.clear();
         isTruncated = false;
@@ -129,7 +165,7 @@ public final class RefusalLog {
 
     private static LoginReport.Entry entry(Key key, Seen seen) {
         return new LoginReport.Entry(
-                key.client(),
+                key.client().at(key.port().number()),
                 key.action(),
                 key.resource(),
                 seen.lastMillis(),

@@ -4,6 +4,9 @@ import dev.pharos.core.model.ForeignText;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.auth.FailedLogins;
 import dev.pharos.server.service.Refusal;
+import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.ClientPort;
+import dev.pharos.server.spi.client.ClientDirectory.Program;
 import dev.pharos.server.spi.login.LoginReport;
 import java.util.regex.Pattern;
 
@@ -17,7 +20,12 @@ final class ReportTexts {
 
     static LoginReport.Client client(
             String app, String ip, String agent, String user, Phrase failure) {
-        return new LoginReport.Client(name(app), name(ip), name(agent), user, reason(failure));
+        return new LoginReport.Client(name(app), name(ip), 0, name(agent), user, reason(failure));
+    }
+
+    /** Returns the port of a caller without a name. A name tells applications apart by itself. */
+    static ClientPort port(Caller caller) {
+        return Program.isUnnamed(caller.app()) ? caller.port() : ClientPort.NONE;
     }
 
     static String name(String sent) {

@@ -6,6 +6,7 @@ import dev.pharos.core.config.ConfigReader;
 import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.server.service.ServicesByAddress;
 import dev.pharos.server.service.config.ConfigListener;
 import dev.pharos.server.service.config.ConfigName;
 import dev.pharos.server.service.config.ConfigService;
@@ -38,7 +39,10 @@ import java.util.Set;
  * caller.
  */
 public record DeliveryService(
-        ConfigService configs, ClientDirectory clients, EffectService effects) {
+        ConfigService configs,
+        ClientDirectory clients,
+        EffectService effects,
+        ServicesByAddress services) {
 
     private static final int NAMED_MAX = 100;
 
@@ -190,6 +194,8 @@ public record DeliveryService(
         }
         onGray.removeAll(lagging.keySet());
         heldByGray.removeAll(lagging.keySet());
+        var registered =
+                services.find(caller, lagging.values().stream().map(one -> one.client().ip()));
         return new Delivery(
                 all.size(),
                 all.size() - lagging.size(),
@@ -198,6 +204,13 @@ public record DeliveryService(
                 lagging.values().stream()
                         .sorted(Comparator.comparing(one -> one.client().ip()))
                         .limit(NAMED_MAX)
+                        .map(
+                                one ->
+                                        new LaggingListener(
+                                                one.client().with(registered),
+                                                one.name(),
+                                                one.away(),
+                                                one.pending()))
                         .toList(),
                 found.silent().stream().map(NodeAddress::toString).toList(),
                 found.stopped().stream().map(NodeAddress::toString).toList(),

@@ -6,6 +6,7 @@ import dev.pharos.server.fixtures.ManualRuntime;
 import dev.pharos.server.service.MissingRights.Needed;
 import dev.pharos.server.service.Refusal;
 import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.ClientPort;
 import dev.pharos.server.spi.login.RefusalCause;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -47,5 +48,26 @@ final class RefusalLogTest {
         assertThat(log.counts()).hasSize(RefusalLog.COUNTERS_MAX + RefusalCause.values().length);
         assertThat(log.counts().stream().mapToLong(RefusalCause.Count::requests).sum())
                 .isEqualTo(2 * RefusalLog.ENTRIES_MAX + 1);
+    }
+
+    @Test
+    void keepsOpenConnectionsApartAndMergesTheRestartsOfAnApplication() {
+        refuseAt(new ClientPort(1));
+        for (int i = 0; i < 2 * RefusalLog.ENTRIES_MAX; i++) {
+            var port = new ClientPort(2);
+            refuseAt(port);
+            port.markClosed();
+        }
+        refuseAt(new ClientPort(3));
+
+        assertThat(log.entries())
+                .map(one -> one.client().port() + ": " + one.refused())
+                .containsExactlyInAnyOrder("0: 2000", "1: 1", "3: 1");
+        assertThat(log.isTruncated()).isFalse();
+    }
+
+    private void refuseAt(ClientPort port) {
+        Caller caller = new Caller("10.0.0.1", "", "unknown", "").from("10.0.0.1", port);
+        log.add(Refusal.ofLogin(caller, RefusalCause.LOGIN, Refusal.NO_LOGIN, Needed.login("")));
     }
 }

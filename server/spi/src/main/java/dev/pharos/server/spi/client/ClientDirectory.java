@@ -156,8 +156,12 @@ public interface ClientDirectory {
             this(ip, app, "");
         }
 
+        public static boolean isUnnamed(String app) {
+            return app.isEmpty() || app.equals(UNNAMED);
+        }
+
         public static Program of(Subscriber client) {
-            String app = client.app().equals(UNNAMED) ? "" : client.app();
+            String app = isUnnamed(client.app()) ? "" : client.app();
             return new Program(
                     client.ip(), app, app.isEmpty() && client.isGrpc() ? client.id() : "");
         }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.spi.client.RegisteredServices;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -26,10 +27,16 @@ public record LoginReport(Mode mode, long sinceMillis, boolean isTruncated, List
     /**
      * An application at one address.
      *
+     * @param port the port of the open gRPC connection of a client without a name, otherwise 0
      * @param user the logged-in user, or an empty string if the login would fail
      * @param failure the reason why the login would fail, or an empty phrase
      */
-    public record Client(String app, String ip, String agent, String user, Phrase failure) {
+    public record Client(
+            String app, String ip, int port, String agent, String user, Phrase failure) {
+        public Client at(int otherPort) {
+            return new Client(app, ip, otherPort, agent, user, failure);
+        }
+
         /** Returns the application with its address, or only the address if it has no name. */
         public String name() {
             return app.isEmpty() ? ip : app + " (" + ip + ")";
@@ -45,6 +52,7 @@ public record LoginReport(Mode mode, long sinceMillis, boolean isTruncated, List
      * @param connected whether the client's gRPC connection is still open. It is false for
      *     refusals.
      * @param refused the number of refused requests, or 0 if the report-only mode has served them
+     * @param registered the services at the client's address. Absent if there are none.
      */
     @JsonTypeName("MissingRight")
     public record Entry(
@@ -53,7 +61,22 @@ public record LoginReport(Mode mode, long sinceMillis, boolean isTruncated, List
             String resource,
             long lastAt,
             boolean connected,
-            long refused) {}
+            long refused,
+            Optional<RegisteredServices> registered) {
+        public Entry(
+                Client client,
+                String action,
+                String resource,
+                long lastAt,
+                boolean connected,
+                long refused) {
+            this(client, action, resource, lastAt, connected, refused, Optional.empty());
+        }
+
+        public Entry with(Optional<RegisteredServices> services) {
+            return new Entry(client, action, resource, lastAt, connected, refused, services);
+        }
+    }
 
     /**
      * A request for the report of a node.
