@@ -130,6 +130,20 @@ tests:
             exp_annotations:
               summary: pharos keeps 18 unconfirmed instances. pharos doctor says why, and until when.
 
+  - name: one backup counts for the cluster, also while its node is down, until it is too old
+    interval: 5m
+    input_series:
+      - { series: 'pharos_last_backup_timestamp_seconds{job="pharos", instance="a"}', values: 0x119 36000x12 }
+      - { series: 'pharos_last_backup_timestamp_seconds{job="pharos", instance="b"}', values: 0x480 }
+    alert_rule_test:
+      - { alertname: PharosBackupOld, eval_time: 35h }
+      - alertname: PharosBackupOld
+        eval_time: 38h
+        exp_alerts:
+          - exp_labels: { severity: warning, job: pharos }
+            exp_annotations:
+              summary: pharos has no backup from the last 26 hours. Check the job that runs pharos backup.
+
   - name: each finding raises one alert, and a short one none
     interval: 1m
     input_series:

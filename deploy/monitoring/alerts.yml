@@ -73,6 +73,16 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} reports {{ $labels.code }}. Replace the file; it needs no restart."
 
+      # Only the node that has served a backup knows its time, and that node may be down now. A cluster
+      # without any backup has the time 0, so the alert fires for it too.
+      - alert: PharosBackupOld
+        expr: time() - max by (job) (max_over_time(pharos_last_backup_timestamp_seconds[26h])) > 26 * 3600
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.job }} has no backup from the last 26 hours. Check the job that runs pharos backup."
+
       - alert: PharosMembersDisagree
         expr: count by (job, code) (pharos_findings{code=~"security-differs|store-differs"})
         for: 2m

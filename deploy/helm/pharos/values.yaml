@@ -104,6 +104,19 @@ podSecurityContext:
 volumes: []
 volumeMounts: []
 
+# A CronJob that takes backups. See "Back up every night" in docs/backup.md.
+backup:
+  enabled: false
+  schedule: "15 3 * * *"
+  # The number of backups to keep.
+  keep: 14
+  # The PersistentVolumeClaim for the backups. You create it, so helm uninstall does not delete it.
+  existingClaim: ""
+  # Secret with the keys user and password: the name and the secret of an administrator's API token.
+  existingSecret: ""
+  # Further options of pharos backup, such as --cacert=/tls/ca.crt. The job also gets volumes and volumeMounts.
+  args: []
+
 # For the Prometheus Operator.
 podMonitor:
   enabled: false

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.testkit.client.NpmClient;
+import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.distribution.UnpackedDistribution.ProcessResult;
 import dev.pharos.testkit.machine.Tools;
 import dev.pharos.testkit.repository.Repository;
@@ -132,5 +133,36 @@ final class DeployTest {
                 UnpackedDistribution.run(folder, Map.of(), linter, "verify", file.toString());
 
         assertThat(result).isEqualTo(new ProcessResult(0, ""));
+    }
+
+    @Test
+    void hasAValidTimerForBackups(@TempDir Path folder) throws Exception {
+        String linter = "systemd-analyze";
+        Tools.require(linter);
+        for (String name : List.of("pharos-backup.service", "pharos-backup.timer")) {
+            String unit = Files.readString(DEPLOY.resolve(name));
+            Files.writeString(
+                    folder.resolve(name), unit.replace("/opt/pharos/bin/pharos", "/bin/sh"));
+        }
+
+        assertThat(
+                        UnpackedDistribution.run(
+                                folder,
+                                Map.of(),
+                                linter,
+                                "verify",
+                                "./pharos-backup.service",
+                                "./pharos-backup.timer"))
+                .isEqualTo(new ProcessResult(0, ""));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"backup", "restore", "migrate merge"})
+    void examplesNameTheDataFolderOfTheService(String command) throws Exception {
+        String data = found("--home (\\S+)", DEPLOY.resolve("pharos.service")).getLast() + "/data";
+
+        assertThat(Cli.run((command + " --help").split(" ")).text()).contains("--data " + data);
+        assertThat(found("PHAROS_DATA=(\\S+)", DEPLOY.resolve("pharos-backup.service")))
+                .containsExactly(data);
     }
 }

@@ -22,6 +22,7 @@ final class HelmChartTest {
                 RenderedChart.FOLDER,
                 "--set=image.repository=own:5000/pharos,image.pullSecrets={pull}",
                 "--set=podMonitor.enabled=true,podMonitor.tlsConfig.serverName=pharos",
+                "--set=backup.enabled=true,backup.existingClaim=b,backup.existingSecret=b",
                 "--set=mysql.host=db,mysql.existingSecret=db,storage.className=fast",
                 "--set=antiAffinity=preferred,nodeSelector.disk=ssd,tolerations[0].operator=Exists",
                 "--set=env[0].name=JVM_XMX,env[0].value=1g,priorityClassName=high",
@@ -87,6 +88,30 @@ final class HelmChartTest {
                         chart.resource("ConfigMap", "pharos").text("data", "custom.properties")));
 
         assertThat(settings).isEqualTo(Map.of("size", "10000000", "word", "a\\b: #c"));
+    }
+
+    @Test
+    void takesBackupsInAPodThatNoServiceSelects() throws Exception {
+        RenderedChart chart =
+                RenderedChart.with(
+                        "backup.enabled=true,backup.existingClaim=b,backup.existingSecret=b",
+                        "backup.keep=7,backup.args={--cacert=/tls/ca.crt},probeScheme=HTTPS");
+        Document pod =
+                chart.resource("CronJob", "pharos-backup")
+                        .at("spec", "jobTemplate", "spec", "template");
+
+        assertThat(pod.at("spec", "containers").named("backup").texts("args"))
+                .containsExactly(
+                        "backup",
+                        "/backups/pharos.backup",
+                        "--keep=7",
+                        "--server=https://pharos.shop.svc.cluster.local:8848/nacos",
+                        "--cacert=/tls/ca.crt");
+        assertThat(chart.resource("Service", "pharos").textMap("spec", "selector").entrySet())
+                .anyMatch(label -> !pod.textMap("metadata", "labels").entrySet().contains(label));
+        assertThat(RenderedChart.with("backup=null").resources())
+                .as("with the values of an older chart")
+                .noneMatch(one -> one.text("kind").equals("CronJob"));
     }
 
     @Test
@@ -157,6 +182,9 @@ final class HelmChartTest {
     @CsvSource({
         "image.repository=, no image is published",
         "replicas=2, replicas",
+        "backup.enabled=true, backup.existingSecret is missing",
+        "'backup.enabled=true,backup.existingSecret=b', backup.existingClaim is missing",
+        "backup.keep=0, /backup/keep",
         "replicaCount=5, replicaCount",
         "mysql.host=db, mysql.existingSecret is missing",
         "mysql.existingSecret=db, mysql.host is missing",

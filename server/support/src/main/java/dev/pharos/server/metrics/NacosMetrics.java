@@ -175,6 +175,10 @@ record NacosMetrics(Meters meters, Supplier<NodeGauges> gauges) implements Multi
                         "Instances that stay listed although the contact with their"
                                 + " clients is lost")
                 .set(Labels.EMPTY, now.naming().unconfirmed());
+        all.gauge(
+                        "pharos_last_backup_timestamp_seconds",
+                        "Time at which a backup of this node was last stored, or 0")
+                .set(Labels.EMPTY, now.lastBackupMillis() / 1_000);
         List<String> codes = now.findings();
         for (String code : Set.copyOf(codes)) {
             all.gauge("pharos_findings", "Number of current problems (findings), by problem code")

@@ -16,6 +16,7 @@ import java.util.Map;
  *     appears several times if the same problem occurs in several places.
  * @param memory the memory usage of each kind of state that has a limit
  * @param links the links to other servers that this node runs, by their names
+ * @param lastBackupMillis the time of the last backup of this node, or 0 if none is known
  */
 public record NodeGauges(
         Naming naming,
@@ -26,7 +27,8 @@ public record NodeGauges(
         boolean isWritable,
         List<String> findings,
         Map<String, LinkStatus> links,
-        List<RefusalCause.Count> refusals) {
+        List<RefusalCause.Count> refusals,
+        long lastBackupMillis) {
     /**
      * The gauges for services.
      *

@@ -41,7 +41,8 @@ final class PrometheusPageTest {
                     false,
                     List.of("entry-refused", "no-majority", "entry-refused"),
                     Map.of(),
-                    List.of());
+                    List.of(),
+                    31_000);
 
     private final Meters meters = Meters.of("/nacos", new PeerMeter());
     private final PrometheusPage page = new PrometheusPage(meters, () -> CENSUS);
@@ -94,6 +95,7 @@ final class PrometheusPageTest {
                 .contains(
                         "pharos_writable 0.0",
                         "pharos_unconfirmed_instances 4.0",
+                        "pharos_last_backup_timestamp_seconds 31.0",
                         "pharos_findings{code=\"entry-refused\"} 2.0",
                         "pharos_findings{code=\"no-majority\"} 1.0");
     }

@@ -26,10 +26,11 @@ import java.util.concurrent.Executor;
  * such endpoints.
  *
  * @param database the recovery operations for the database, or empty if the node has no database
+ * @param onStored records that a caller has stored a backup, and may block
  * @param tasks the executor for work that may block
  */
 public record BackupEndpoints(
-        BackupSource backups, Optional<DatabaseControl> database, Executor tasks)
+        BackupSource backups, Optional<DatabaseControl> database, Runnable onStored, Executor tasks)
         implements Endpoints {
     private static final Phrase LOST_FOR_GOOD =
             new Phrase(
@@ -45,6 +46,12 @@ public record BackupEndpoints(
                                 "Downloads a backup. The command pharos backup uses this endpoint")
                         .at("/v1/pharos/backup")
                         .async(this::backup),
+                post(
+                                ALWAYS_ADMIN,
+                                "Records that a downloaded backup has been checked and stored."
+                                        + " This sets the metric for the time of the last backup")
+                        .at("/v1/pharos/backup/stored")
+                        .blocking(_ -> stored()),
                 post(
                                 ALWAYS_ADMIN,
                                 "Writes this node's copy of the configurations back to the"
@@ -90,6 +97,11 @@ public record BackupEndpoints(
                         backup.writeTo(out);
                     }
                 });
+    }
+
+    private HttpResponse stored() {
+        onStored.run();
+        return Results.flag(true);
     }
 
     private HttpResponse writeBack() {

@@ -3,6 +3,7 @@ package dev.pharos.server.cli.backup;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.options.StartOptions;
 import dev.pharos.server.files.FileUtils;
@@ -15,9 +16,12 @@ import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.finding.FindingException;
 import dev.pharos.server.storage.ConflictPolicy;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
@@ -31,8 +35,9 @@ import picocli.CommandLine.Parameters;
         name = "backup",
         description = {
             "Write a consistent copy of all durable state of a node into one file. Ephemeral"
-                    + " instances are not included. If the node is running, it must be on this"
-                    + " machine. If it is stopped, the command reads its data folder. The command"
+                    + " instances are not included. A running node can be on another"
+                    + " machine. If the node is stopped, the command reads its data folder."
+                    + " The command"
                     + " verifies the new backup before it replaces an existing file.",
             "",
             "You can back up a running cluster node only while a majority of the nodes is running."
@@ -42,7 +47,8 @@ import picocli.CommandLine.Parameters;
         },
         footer = {
             "  pharos backup /backups/pharos.backup",
-            "  pharos backup /backups/pharos.backup --data /var/lib/pharos --json"
+            "  pharos backup /backups/pharos.backup --data /var/lib/pharos/data --json",
+            "  pharos backup /backups/pharos.backup --keep 14 --server 10.0.0.7:8848"
         })
 public final class BackupCli implements Callable<Integer> {
     private static final String PATH = "/v1/pharos/backup";
@@ -51,6 +57,14 @@ public final class BackupCli implements Callable<Integer> {
 
     @Parameters(paramLabel = "FILE", description = "The backup file to write.")
     private Path file = Path.of("");
+
+    @Option(
+            names = "--keep",
+            paramLabel = "COUNT",
+            description =
+                    "Add the time to the name of the file, and then delete the oldest backups"
+                            + " with this name until COUNT are left. The node must be running.")
+    private Optional<Integer> keep = Optional.empty();
 
     /**
      * Has no effect, because a backup always has the whole log. Scripts for release 0.6.0 pass it.
@@ -61,6 +75,11 @@ public final class BackupCli implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        if (keep.isPresent() && keep.get() < 1) {
+            throw new PhrasedException(
+                    new Phrase("--keep is {count} (expected: at least 1)")
+                            .with("count", keep.get()));
+        }
         Path folder = Optional.ofNullable(file.toAbsolutePath().getParent()).orElse(file);
         if (Files.isDirectory(file)) {
             throw new PhrasedException(
@@ -85,18 +104,55 @@ public final class BackupCli implements Callable<Integer> {
         Files.deleteIfExists(part);
         OwnerOnly.createFile(part);
         try {
-            boolean isOfMember = write(part);
+            Source source = write(part);
             BackupSummary backupSummary = BackupSummary.of(part);
+            Path target = keep.isPresent() ? new BackupSeries(file).at(Instant.now()) : file;
             FileUtils.sync(part);
-            Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
-            backupSummary.requireComplete(new Phrase("the backup {file}").with("file", file));
-            backupSummary.print(command, new Phrase("backed up {file}").with("file", file), file);
-            if (isOfMember) {
+            Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
+            backupSummary.requireComplete(new Phrase("the backup {file}").with("file", target));
+            backupSummary.print(
+                    command, new Phrase("backed up {file}").with("file", target), target);
+            if (source == Source.STOPPED_MEMBER) {
                 command.note(ofMember(backupSummary));
+            } else if (source == Source.RUNNING_NODE) {
+                reportStored();
+            }
+            if (keep.isPresent()) {
+                prune(target, keep.get());
             }
             return 0;
         } finally {
             Files.deleteIfExists(part);
+        }
+    }
+
+    private enum Source {
+        RUNNING_NODE,
+        STOPPED_NODE,
+        STOPPED_MEMBER
+    }
+
+    /** Sets the node's metric. A failure is only a warning, because the backup is good. */
+    private void reportStored() {
+        try {
+            NodeClient.Response response = command.node().post(PATH + "/stored", Map.of());
+            // Release 0.7.0 has neither this path nor the metric.
+            if (response.status() != HttpURLConnection.HTTP_NOT_FOUND) {
+                command.node().requireSuccess(response);
+            }
+        } catch (IOException e) {
+            command.note(
+                    new Phrase(
+                                    "pharos: warning: the backup is stored, but the node's metric"
+                                            + " does not show it: {reason}")
+                            .with("reason", Phrase.messageOf(e)));
+        }
+    }
+
+    private void prune(Path newest, int count) throws IOException {
+        for (Path old : new BackupSeries(file).before(newest).stream().skip(count - 1L).toList()) {
+            Files.delete(old);
+            command.line(new Phrase("deleted the old backup {file}").with("file", old));
         }
     }
 
@@ -112,9 +168,14 @@ public final class BackupCli implements Callable<Integer> {
                 .with("revision", backupSummary.counts().revision());
     }
 
-    /** Writes the backup. Returns whether it was read from the folder of a stopped cluster node. */
-    private boolean write(Path part) throws IOException {
-        if (!command.isNamed() && Files.isDirectory(DataFolder.log(command.data()))) {
+    /**
+     * Writes the backup. A series never reads the data folder: the lock could keep the node from
+     * starting, and the old data of a stopped member would replace newer backups.
+     */
+    private Source write(Path part) throws IOException {
+        if (keep.isEmpty()
+                && !command.isNamed()
+                && Files.isDirectory(DataFolder.log(command.data()))) {
             try (DataFolder folder = DataFolder.open(command.data())) {
                 return read(folder, part);
             } catch (FindingException e) {
@@ -125,7 +186,7 @@ public final class BackupCli implements Callable<Integer> {
         }
         command.noteServerOfVariable();
         command.node().download("POST", PATH, part);
-        return false;
+        return Source.RUNNING_NODE;
     }
 
     /** Returns the settings if the stopped node keeps its configurations in a database. */
@@ -146,10 +207,10 @@ public final class BackupCli implements Callable<Integer> {
                                 + " folder"));
     }
 
-    private boolean read(DataFolder folder, Path part) throws IOException {
+    private Source read(DataFolder folder, Path part) throws IOException {
         try (var node = new OfflineNode(folder, () -> database(folder), ConflictPolicy.STOP)) {
             node.backUp(part);
-            return node.isMember();
+            return node.isMember() ? Source.STOPPED_MEMBER : Source.STOPPED_NODE;
         } catch (CompletionException e) {
             throw new PhrasedException(Phrase.messageOf(StageFailures.cause(e)), e);
         }

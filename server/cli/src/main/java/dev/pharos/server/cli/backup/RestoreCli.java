@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
         },
         footer = {
             "  pharos restore /backups/pharos.backup --verify",
-            "  pharos restore /backups/pharos.backup --data /var/lib/pharos",
+            "  pharos restore /backups/pharos.backup --data /var/lib/pharos/data",
             "  pharos restore /backups/pharos.backup --force"
         })
 public final class RestoreCli implements Callable<Integer> {

@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
         footer = {
             "  pharos migrate merge",
             "  pharos migrate merge --keep database",
-            "  pharos migrate merge --keep folder --conf my.properties --data /var/lib/pharos"
+            "  pharos migrate merge --keep folder --conf my.conf --data /var/lib/pharos/data"
         })
 final class MigrateMergeCli implements Callable<Integer> {
     @Mixin private OutputFormat format = new OutputFormat();

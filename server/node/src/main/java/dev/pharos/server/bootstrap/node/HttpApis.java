@@ -277,7 +277,11 @@ public final class HttpApis {
                 new RaftStateEndpoints(runtime, node.view(), services.catalog()),
                 new LoaderEndpoints(connected),
                 new LogLevelEndpoints(LogLevels::set),
-                new BackupEndpoints(node.log().backups(), node.log().database(), runtime.tasks()));
+                new BackupEndpoints(
+                        node.log().backups(),
+                        node.log().database(),
+                        () -> node.lastBackup().record(runtime.millis()),
+                        runtime.tasks()));
     }
 
     /**

@@ -53,7 +53,8 @@ record NodeStats(
                 health.isWritable(),
                 node.findings().now().stream().map(Finding::name).toList(),
                 links.statuses(),
-                services.accounts().refusals().counts());
+                services.accounts().refusals().counts(),
+                node.lastBackup().millis());
     }
 
     private List<NodeGauges.Memory> memory() {
