@@ -9,6 +9,8 @@ export interface ServerState {
   /** `true` while the first administrator is still to be created. */
   auth_admin_request: string;
   login_page_enabled: string;
+  /** Present only if the AI registries are turned off. */
+  ai_enabled?: string;
 }
 
 export interface Namespace {

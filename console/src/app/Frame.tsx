@@ -18,6 +18,7 @@ import { useLiveUpdates, type Connection } from './live';
 import { Logo } from './Logo';
 import { Menu } from './Menu';
 import { protectionOf, useScope, useSession } from './session';
+import { useAi } from './useAi';
 import { UserMenu } from './UserMenu';
 
 // The overview is not lazy, because it is the first page and React delays a lazy page by 300 ms.
@@ -55,6 +56,7 @@ export function Frame() {
   const [isMenuOpen, setMenuOpen] = useState(false);
   const [isSearching, setSearching] = useState(false);
   const location = useLocation();
+  const hasAi = useAi();
   const isLoading = useIsFetching({ predicate: isFirst }) > 0;
 
   useEffect(() => {
@@ -135,7 +137,7 @@ export function Frame() {
               <Route path="/search" element={<SearchPage />} />
               <Route path="/services" element={<ServicesPage />} />
               <Route path="/services/detail" element={<ServicePage />} />
-              <Route path="/ai" element={<AiPage />} />
+              {hasAi && <Route path="/ai" element={<AiPage />} />}
               <Route path="/clients" element={<ClientsPage />} />
               <Route path="/cluster" element={<ClusterPage />} />
               <Route path="/namespaces" element={<NamespacesPage />} />

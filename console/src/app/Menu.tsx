@@ -23,6 +23,7 @@ import { countPending } from '../api/review';
 import { pathIn } from '../components/paths';
 import { useTranslation, type Text } from '../i18n';
 import { useScope, useSession } from './session';
+import { useAi } from './useAi';
 
 interface Page {
   path: string;
@@ -72,7 +73,9 @@ export function Menu({ onClick }: { onClick: () => void }) {
   const { isAdmin, username } = useSession();
   const { namespaceId } = useScope();
   const waiting = useQuery({ queryKey: ['requests', 'count'], queryFn: countPending }).data ?? 0;
-  const isShown = (page: Page) => (isAdmin || !page.forAdmins) && (username !== '' || page.path !== '/access');
+  const hasAi = useAi();
+  const isShown = (page: Page) =>
+    (isAdmin || !page.forAdmins) && (username !== '' || page.path !== '/access') && (hasAi || page.path !== '/ai');
   return (
     <nav className="menu" aria-label={t('Pages')} onClick={onClick}>
       {GROUPS.map(({ title, pages }) => (

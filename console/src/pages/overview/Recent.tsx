@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import type { RecentChange } from '../../api/overview';
+import { useAi } from '../../app/useAi';
 import { explain } from '../../components/Failure';
 import { Name } from '../../components/Name';
 import { configPath, pathIn, servicePath } from '../../components/paths';
@@ -17,8 +18,8 @@ const STORED = {
   prompt: { tab: 'prompts', text: 'Prompt changed' },
 } as const;
 
-function pathOf(change: RecentChange): string {
-  if (!change.stores) return `${configPath(change)}&tab=history`;
+function pathOf(change: RecentChange, hasAi: boolean): string {
+  if (!change.stores || !hasAi) return `${configPath(change)}&tab=history`;
   const query = new URLSearchParams({ tab: STORED[change.stores.kind].tab, name: change.stores.name });
   return `${pathIn('/ai', change.namespaceId)}&${query.toString()}`;
 }
@@ -31,6 +32,7 @@ function actionOf({ operation, isGray, stores }: RecentChange): Text {
 
 /** The latest changes of configurations, in all namespaces that the user may read. */
 export function RecentChanges() {
+  const hasAi = useAi();
   const { t } = useTranslation();
   const { data, error } = useRecent();
   const [origin, setOrigin] = useState<Origin>();
@@ -41,7 +43,7 @@ export function RecentChanges() {
       <ul className="nodes">
         {data?.configs.map((one) => (
           <li key={one.id}>
-            <Name text={one.stores?.name ?? one.dataId} to={pathOf(one)} />
+            <Name text={one.stores?.name ?? one.dataId} to={pathOf(one, hasAi)} />
             <span className="note">
               {plain([one.namespaceId, t(actionOf(one)), t.user(one.user)].filter(Boolean).join(' · '))}
             </span>

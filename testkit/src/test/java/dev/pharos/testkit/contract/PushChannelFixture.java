@@ -204,6 +204,7 @@ final class PushChannelFixture implements AutoCloseable {
                         new McpService(access, versions, endpoints, new McpDocuments()),
                         new AgentService(versions, endpoints, new AgentDocuments()),
                         new AssetService(versions, new AssetDocuments()),
+                        /* servesAi= */ true,
                         withoutMetrics(),
                         openLogins(accounts));
         grpc =

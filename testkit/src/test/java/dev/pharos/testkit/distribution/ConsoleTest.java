@@ -68,6 +68,11 @@ final class ConsoleTest {
     }
 
     @Test
+    void worksBehindAProxyAndWithoutTheAiRegistries() throws Exception {
+        browseWith("nacos.extension.ai.enabled=false", "console-site", "site");
+    }
+
+    @Test
     void goesBackToBeforeAChange() throws Exception {
         browseAtOneNode("console-rollback", "rollback");
     }
@@ -205,6 +210,11 @@ final class ConsoleTest {
     }
 
     private static void browseAtOneNode(String folder, String... names) throws Exception {
+        browseWith("", folder, names);
+    }
+
+    private static void browseWith(String setting, String folder, String... names)
+            throws Exception {
         requireBrowser();
         UnpackedDistribution home =
                 UnpackedDistribution.into(Path.of("target", folder).toAbsolutePath());
@@ -213,6 +223,7 @@ final class ConsoleTest {
         configure(
                 home,
                 "server.port=" + port,
+                setting,
                 "pharos.encryption.key-file=" + keys,
                 "pharos.auth.first-admin=false",
                 "pharos.webhooks.allowed-networks=127.0.0.0/8");

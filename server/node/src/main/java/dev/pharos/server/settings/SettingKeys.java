@@ -1195,6 +1195,13 @@ public final class SettingKeys {
                             + " discovery. If clients must log in, Prometheus can log in"
                             + " with HTTP Basic authentication.");
 
+    public static final SettingKey<Boolean> AI =
+            HTTP.equal(
+                    SettingKey.flag("nacos.extension.ai.enabled", true),
+                    "Serves MCP servers, agents, skills and prompts. If false, their HTTP"
+                            + " paths, gRPC"
+                            + " requests and console pages are off. The stored data stays.");
+
     public static final SettingKey<Boolean> SKILL_INDEX =
             HTTP.guard(
                     SettingKey.flag("nacos.ai.skill.registry.enabled", false),

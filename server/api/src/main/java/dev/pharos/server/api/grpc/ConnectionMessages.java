@@ -24,19 +24,6 @@ final class ConnectionMessages {
             constant(
                     "HealthCheckResponse", "{\"resultCode\":200,\"errorCode\":0,\"success\":true}");
 
-    /**
-     * The answer to a client's {@code ConnectionSetupRequest}. It lists the abilities of this
-     * server. An unsupported ability must be listed as false. If it were left out, clients would
-     * try to use it.
-     */
-    static final Payload SETUP_ACK =
-            constant(
-                    "SetupAckRequest",
-                    "{\"headers\":{},\"abilityTable\":{\"supportPersistentInstanceByGrpc\":true,"
-                            + "\"fuzzyWatch\":true,\"mcp\":true,\"mcpDraftRelease\":false,"
-                            + "\"lock\":true,\"agent\":true,\"agentCardV1\":true,"
-                            + "\"radV1\":false,\"radWatchV1\":false},\"module\":\"internal\"}");
-
     static final Payload DETECTION =
             constant("ClientDetectionRequest", "{\"module\":\"internal\"}");
 
@@ -53,6 +40,23 @@ final class ConnectionMessages {
     }
 
     private ConnectionMessages() {}
+
+    /**
+     * Returns the answer to a client's {@code ConnectionSetupRequest}. It lists the abilities of
+     * this server. An unsupported ability must be listed as false. If it were left out, clients
+     * would try to use it.
+     */
+    static Payload setupAck(boolean servesAi) {
+        return constant(
+                "SetupAckRequest",
+                """
+                {"headers":{},"abilityTable":{"supportPersistentInstanceByGrpc":true,\
+                "fuzzyWatch":true,"mcp":AI,"mcpDraftRelease":false,\
+                "lock":true,"agent":AI,"agentCardV1":AI,\
+                "radV1":false,"radWatchV1":false},"module":"internal"}\
+                """
+                        .replace("AI", Boolean.toString(servesAi)));
+    }
 
     static Payload serverCheck(String connectionId) {
         return object(

@@ -332,7 +332,10 @@ public final class GrpcConnection implements ClientConnection {
             disconnect("this node could not register the client's connection");
             return;
         }
-        outbound.attach(stream, setup.abilities().isPresent());
+        outbound.attach(
+                stream,
+                setup.abilities()
+                        .map(_ -> ConnectionMessages.setupAck(context.handler().servesAi())));
     }
 
     /**

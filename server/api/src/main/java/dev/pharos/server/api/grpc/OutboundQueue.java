@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.SequencedMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -157,7 +158,7 @@ final class OutboundQueue {
      * Switches to the stream on which the client has just sent a set-up request. Pushes resume
      * after a short delay, because the client cannot handle them immediately.
      */
-    void attach(CallStream fresh, boolean acknowledge) {
+    void attach(CallStream fresh, Optional<Payload> acknowledgement) {
         CallStream old = stream;
         stream = fresh;
         if (old != null && !old.equals(fresh)) {
@@ -167,8 +168,8 @@ final class OutboundQueue {
             missAll();
         }
         // A client that repeats its set-up without reading must not pile up acknowledgements.
-        if (acknowledge && fresh.isReady()) {
-            fresh.send(ConnectionMessages.SETUP_ACK);
+        if (acknowledgement.isPresent() && fresh.isReady()) {
+            fresh.send(acknowledgement.get());
         }
         quiet = true;
         connection.after(

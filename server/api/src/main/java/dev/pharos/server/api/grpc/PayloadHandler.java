@@ -15,6 +15,11 @@ public interface PayloadHandler {
      */
     Set<String> types();
 
+    /** Returns whether the server tells clients that it has MCP servers and agents. */
+    default boolean servesAi() {
+        return true;
+    }
+
     /**
      * Handles a unary request on a connection that has been set up.
      *

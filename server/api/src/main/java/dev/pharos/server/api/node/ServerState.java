@@ -13,6 +13,7 @@ import java.time.Duration;
  * @param version the Nacos version that this node reports
  * @param contentMax the maximum size of a configuration, in bytes
  * @param historyRetention the age at which rows of the configuration history are removed
+ * @param servesAi whether the node serves MCP servers, agents, skills and prompts
  */
 public record ServerState(
         NacosVersion version,
@@ -20,7 +21,8 @@ public record ServerState(
         int httpPort,
         Login login,
         long contentMax,
-        Duration historyRetention) {
+        Duration historyRetention,
+        boolean servesAi) {
     /**
      * The login settings of this node.
      *
@@ -70,6 +72,9 @@ public record ServerState(
                 .text("notifyConnectTimeout", "100")
                 .text("notifySocketTimeout", "200")
                 .nullMember("function_mode");
+        if (!servesAi) {
+            json.text("ai_enabled", "false");
+        }
         if (login.isUnused()) { // Nacos does not have this field.
             json.text("auth_unused", "true");
         }

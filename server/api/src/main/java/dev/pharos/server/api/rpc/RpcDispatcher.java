@@ -70,6 +70,7 @@ public final class RpcDispatcher implements PayloadHandler, ProviderConnections 
      * @param readiness the readiness of this node. While the node is not ready, all clients are
      *     redirected.
      * @param refusals the helper that adds this node's address to error messages
+     * @param servesAi whether the requests for MCP servers, agents and prompts are served
      */
     public record Services(
             NodeRuntime runtime,
@@ -86,6 +87,7 @@ public final class RpcDispatcher implements PayloadHandler, ProviderConnections 
             McpService mcpServers,
             AgentService agents,
             AssetService assets,
+            boolean servesAi,
             PushCounter pushes,
             RpcAuthenticator authenticator) {}
 
@@ -113,18 +115,28 @@ public final class RpcDispatcher implements PayloadHandler, ProviderConnections 
         table.put("NamingFuzzyWatchRequest", redirects.over(names));
         var keys = new PatternRpc<>(runtime, services.configPatterns(), NameFormat.CONFIGS);
         table.put("ConfigFuzzyWatchRequest", redirects.over(keys));
-        new McpRpc(services.mcpServers(), encoder).table().forEach(this::putGuarded);
-        putGuarded("QueryPromptRequest", new PromptRpc(services.assets(), runtime.tasks()));
-        new AgentRpc(services.agents(), encoder).table().forEach(this::putGuarded);
+        new McpRpc(services.mcpServers(), encoder).table().forEach(this::putAi);
+        putAi("QueryPromptRequest", new PromptRpc(services.assets(), runtime.tasks()));
+        new AgentRpc(services.agents(), encoder).table().forEach(this::putAi);
     }
 
     /**
-     * Adds a handler whose data is stored as configurations. It answers "not found" only while this
-     * node is current.
+     * Adds a handler of an AI registry. Its data is stored as configurations, so it answers "not
+     * found" only while this node is current.
      */
-    private void putGuarded(String type, Answerer handler) {
+    private void putAi(String type, Answerer handler) {
+        String off = "AI registries while nacos.extension.ai.enabled is false";
         table.put(
-                type, redirects.over(call -> services.configs().guard(() -> handler.answer(call))));
+                type,
+                servesAi()
+                        ? redirects.over(
+                                call -> services.configs().guard(() -> handler.answer(call)))
+                        : call -> UnsupportedRpc.refuse(call, off));
+    }
+
+    @Override
+    public boolean servesAi() {
+        return services.servesAi();
     }
 
     /** Returns the component that redirects clients to other nodes. */

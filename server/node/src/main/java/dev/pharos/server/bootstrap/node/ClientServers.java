@@ -79,6 +79,7 @@ record ClientServers(NodeCore node, EventLoops loops) {
                         services.mcpServers(),
                         services.agents(),
                         services.assets(),
+                        node.settings().of(SettingKeys.AI),
                         statistics,
                         logins));
     }

@@ -177,17 +177,10 @@ public final class HttpApis {
                                 transfers,
                                 bodies));
         ofClients.addAll(Operation.of("Recovery from applications", Recovery.start(node, clients)));
-        ofClients.addAll(Operation.of("Agents", new AgentEndpoints(services.agents())));
-        AssetService assets = services.assets();
-        SkillCache archives = new SkillCache();
-        node.buffers().add(archives.budget());
-        ofClients.addAll(
-                Operation.of(
-                        "Skills",
-                        new SkillEndpoints(assets, archives),
-                        new SkillIndexEndpoints(
-                                assets, archives, settings.of(SettingKeys.SKILL_INDEX))));
-        ofClients.addAll(Operation.of("Prompts", new PromptEndpoints(assets)));
+        if (settings.of(SettingKeys.AI)) {
+            ofClients.addAll(aiRegistries());
+        }
+
         common.addAll(ofClients);
         common.addAll(accounts(accounts));
         common.addAll(features);
@@ -252,6 +245,26 @@ public final class HttpApis {
                 new ListenerEndpoints(services.accounts().access(), clients),
                 new CapacityEndpoints(services.capacities()),
                 new ConfigOperatorEndpoints());
+    }
+
+    private List<Operation> aiRegistries() {
+        AssetService assets = services.assets();
+        SkillCache archives = new SkillCache();
+        node.buffers().add(archives.budget());
+        return Stream.of(
+                        Operation.of(
+                                "MCP servers",
+                                new McpEndpoints(services.mcpServers()),
+                                new McpClientEndpoints(services.mcpServers())),
+                        Operation.of("Agents", new AgentEndpoints(services.agents())),
+                        Operation.of(
+                                "Skills",
+                                new SkillEndpoints(assets, archives),
+                                new SkillIndexEndpoints(
+                                        assets, archives, settings.of(SettingKeys.SKILL_INDEX))),
+                        Operation.of("Prompts", new PromptEndpoints(assets)))
+                .flatMap(List::stream)
+                .toList();
     }
 
     private List<Operation> accounts(AccountServices accounts) {
@@ -441,6 +454,7 @@ public final class HttpApis {
                         !createsAdmin && accounts.awaitsFirstAdmin(),
                         createsAdmin && accounts.isUnused()),
                 settings.of(SettingKeys.CONTENT_MAX),
-                settings.of(SettingKeys.HISTORY_RETENTION));
+                settings.of(SettingKeys.HISTORY_RETENTION),
+                settings.of(SettingKeys.AI));
     }
 }
