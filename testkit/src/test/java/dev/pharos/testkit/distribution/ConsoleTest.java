@@ -68,6 +68,11 @@ final class ConsoleTest {
     }
 
     @Test
+    void worksBehindAProxyAndWithoutTheAiRegistries() throws Exception {
+        browseWith("nacos.extension.ai.enabled=false", List.of(), "console-site", "site");
+    }
+
+    @Test
     void goesBackToBeforeAChange() throws Exception {
         browseAtOneNode("console-rollback", "rollback");
     }
@@ -147,7 +152,7 @@ final class ConsoleTest {
                 "nacos.core.auth.console.enabled=false");
         start(other);
         try {
-            browseBeside(List.of(describe(other, port)), "console-races", "races");
+            browseWith("", List.of(describe(other, port)), "console-races", "races");
         } finally {
             other.script(Map.of(), "shutdown.sh");
         }
@@ -232,12 +237,12 @@ final class ConsoleTest {
     }
 
     private static void browseAtOneNode(String folder, String... names) throws Exception {
-        browseBeside(List.of(), folder, names);
+        browseWith("", List.of(), folder, names);
     }
 
     /** Starts the node that serves the console. The tests can also reach the other nodes. */
-    private static void browseBeside(List<String> others, String folder, String... names)
-            throws Exception {
+    private static void browseWith(
+            String setting, List<String> others, String folder, String... names) throws Exception {
         requireBrowser();
         UnpackedDistribution home =
                 UnpackedDistribution.into(Path.of("target", folder).toAbsolutePath());
@@ -246,6 +251,7 @@ final class ConsoleTest {
         configure(
                 home,
                 "server.port=" + port,
+                setting,
                 "pharos.encryption.key-file=" + keys,
                 "pharos.auth.first-admin=false",
                 "pharos.webhooks.allowed-networks=127.0.0.0/8");

@@ -141,7 +141,8 @@ public final class SettingKeys {
                     SettingKey.text("nacos.inetutils.ip-address", "", ADDRESS),
                     "The address that this node announces to other nodes and to clients. It may be"
                             + " the address of a proxy. If empty, the node uses the first IPv4"
-                            + " address of this machine that is neither loopback nor link-local. If"
+                            + " address of this machine that is neither loopback nor link-local."
+                            + " Without such an address, it uses an IPv6 address. If"
                             + " a host name cannot be resolved, the node logs a warning when it"
                             + " starts.",
                     "nacos.server.ip");
@@ -1193,6 +1194,13 @@ public final class SettingKeys {
                     "Lists the instances at /prometheus, for Prometheus' HTTP service"
                             + " discovery. If clients must log in, Prometheus can log in"
                             + " with HTTP Basic authentication.");
+
+    public static final SettingKey<Boolean> AI =
+            HTTP.equal(
+                    SettingKey.flag("nacos.extension.ai.enabled", true),
+                    "Serves MCP servers, agents, skills and prompts. If false, their HTTP"
+                            + " paths, gRPC"
+                            + " requests and console pages are off. The stored data stays.");
 
     public static final SettingKey<Boolean> SKILL_INDEX =
             HTTP.guard(

@@ -24,6 +24,7 @@ import java.util.function.Supplier;
  * @param usesAiApi whether the request is about MCP servers, agents, skills or prompts. Permissions
  *     for {@code ai/*} apply only to such requests.
  * @param socketIp the address that the connection comes from, which may be a proxy
+ * @param port the port that the gRPC connection comes from
  * @param expected the version of the written object that the caller has seen
  */
 public record Caller(
@@ -36,6 +37,7 @@ public record Caller(
         Deadline deadline,
         boolean usesAiApi,
         String socketIp,
+        ClientPort port,
         ExpectedVersion expected) {
     /**
      * The user name of a caller who has access to the node's data folder. This caller has all
@@ -69,6 +71,7 @@ public record Caller(
                 Deadline.CLIENT,
                 false,
                 ip,
+                ClientPort.NONE,
                 ExpectedVersion.ANY);
     }
 
@@ -93,6 +96,7 @@ public record Caller(
                         deadline,
                         usesAiApi,
                         socketIp,
+                        port,
                         expected)
                 : this;
     }
@@ -108,27 +112,35 @@ public record Caller(
                 deadline,
                 usesAiApi,
                 socketIp,
+                port,
                 expected);
     }
 
     public Caller with(Deadline other) {
         return new Caller(
-                ip, agent, app, principal, claimedIp, token, other, usesAiApi, socketIp, expected);
+                ip, agent, app, principal, claimedIp, token, other, usesAiApi, socketIp, port,
+                expected);
     }
 
     public Caller inAiApi() {
         return new Caller(
-                ip, agent, app, principal, claimedIp, token, deadline, true, socketIp, expected);
+                ip, agent, app, principal, claimedIp, token, deadline, true, socketIp, port,
+                expected);
     }
 
     public Caller from(String socket) {
+        return from(socket, port);
+    }
+
+    public Caller from(String socket, ClientPort other) {
         return new Caller(
-                ip, agent, app, principal, claimedIp, token, deadline, usesAiApi, socket, expected);
+                ip, agent, app, principal, claimedIp, token, deadline, usesAiApi, socket, other,
+                expected);
     }
 
     public Caller expecting(ExpectedVersion version) {
         return new Caller(
-                ip, agent, app, principal, claimedIp, token, deadline, usesAiApi, socketIp,
+                ip, agent, app, principal, claimedIp, token, deadline, usesAiApi, socketIp, port,
                 version);
     }
 

@@ -15,6 +15,7 @@ import dev.pharos.server.api.transfer.ConfigTransfers;
 import dev.pharos.server.bootstrap.storage.DurableLog;
 import dev.pharos.server.service.CommandWriter;
 import dev.pharos.server.service.DecisionLog;
+import dev.pharos.server.service.ServicesByAddress;
 import dev.pharos.server.service.config.ConfigService;
 import dev.pharos.server.service.config.PastStates;
 import dev.pharos.server.service.config.edit.ApprovedChanges;
@@ -124,6 +125,7 @@ public record ReviewServices(
     public List<Operation> operations(
             EffectService effects,
             ClientDirectory clients,
+            ServicesByAddress services,
             ConfigTransfers transfers,
             ConfigBodies bodies) {
         return Operation.of(
@@ -134,6 +136,7 @@ public record ReviewServices(
                 new GrayEndpoints(grays),
                 new SyncEndpoints(syncs),
                 new DeliveryEndpoints(
-                        new DeliveryService(effects.configs(), clients, effects), requests));
+                        new DeliveryService(effects.configs(), clients, effects, services),
+                        requests));
     }
 }
