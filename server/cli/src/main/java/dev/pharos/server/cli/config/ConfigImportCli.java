@@ -139,7 +139,10 @@ final class ConfigImportCli implements Callable<Integer> {
         if (count > ChangePlanner.CHANGES_MAX) {
             throw new PhrasedException(
                     new Phrase(
-                                    "nothing was imported: {count} configurations would change, but this command takes at most {limit} (import the file in the web console, or export each group into its own file)")
+                                    "nothing was imported: {count} configurations would"
+                                            + " change, but this command takes at most {limit}"
+                                            + " (import the file in the web console, or export"
+                                            + " each group into its own file)")
                             .with("count", count)
                             .with("limit", ChangePlanner.CHANGES_MAX));
         }

@@ -107,7 +107,9 @@ final class ConfigSearchCli implements Callable<Integer> {
         if (encrypted.get() > 0) {
             command.note(
                     new Phrase(
-                                    "the search has left out the contents of {count} secret or encrypted {count:configuration|configurations}")
+                                    "the search has left out the contents of {count}"
+                                            + " secret or encrypted"
+                                            + " {count:configuration|configurations}")
                             .with("count", encrypted.get()));
         }
         if (hits.isEmpty()) {

@@ -52,7 +52,8 @@ import picocli.CommandLine.Parameters;
             "Existing configurations keep their types, descriptions, apps, tags and line endings."
                     + " The command ignores hidden files, editor backup files, and files that are"
                     + " directly in DIR.",
-            "The command refuses to undo a change that somebody has made on the node since the last sync."
+            "The command refuses to undo a change that somebody has made on the node"
+                    + " since the last sync."
         },
         footer = {
             "  pharos config pull configs --namespace prod     create the folder once",
@@ -110,20 +111,23 @@ final class ConfigSyncCli implements Callable<Integer> {
             names = "--exclude",
             paramLabel = "PATTERN",
             description =
-                    "Leave out the configurations whose GROUP/DATA_ID matches, such as 'dubbo/*'. You can repeat this option.")
+                    "Leave out the configurations whose GROUP/DATA_ID matches, such as"
+                            + " 'dubbo/*'. You can repeat this option.")
     private List<String> excluded = new ArrayList<>();
 
     @Option(
             names = "--overwrite",
             paramLabel = "PATTERN",
             description =
-                    "Undo changes on the node in the configurations whose GROUP/DATA_ID matches. You can repeat this option.")
+                    "Undo changes on the node in the configurations whose GROUP/DATA_ID"
+                            + " matches. You can repeat this option.")
     private List<String> overwritten = new ArrayList<>();
 
     @Option(
             names = "--drift",
             description =
-                    "Only list the configurations in which a sync would undo a change on the node. Exit with 1 if there are any.")
+                    "Only list the configurations in which a sync would undo a change"
+                            + " on the node. Exit with 1 if there are any.")
     private boolean listsDrift;
 
     @Override
@@ -174,7 +178,8 @@ final class ConfigSyncCli implements Callable<Integer> {
         if (plan.isBlind(last)) {
             command.note(
                     new Phrase(
-                            "pharos: warning: no earlier sync or pull of this namespace is recorded, so changes on the node cannot be recognized"));
+                            "pharos: warning: no earlier sync or pull of this namespace"
+                                    + " is recorded, so changes on the node cannot be recognized"));
         }
         if (listsDrift) {
             return listDrift(drift, plan.isBlind(last));
@@ -220,7 +225,12 @@ final class ConfigSyncCli implements Callable<Integer> {
                 .map(
                         first ->
                                 new Phrase(
-                                                "the sync would undo changes that somebody has made on the node since the last sync; see above (to keep them, copy them into the folder and commit them; to undo one, add --overwrite {name})")
+                                                "the sync would undo changes that"
+                                                        + " somebody has made on the node since"
+                                                        + " the last sync; see above (to keep"
+                                                        + " them, copy them into the folder and"
+                                                        + " commit them; to undo one, add"
+                                                        + " --overwrite {name})")
                                         .with("name", Words.quoted(Words.name(first))));
     }
 
@@ -292,7 +302,9 @@ final class ConfigSyncCli implements Callable<Integer> {
         } catch (IOException e) {
             command.note(
                     new Phrase(
-                                    "pharos: warning: this sync was not recorded, so the next sync may take its changes for drift; run the command again: {reason}")
+                                    "pharos: warning: this sync was not recorded, so"
+                                            + " the next sync may take its changes for drift; run"
+                                            + " the command again: {reason}")
                             .with("reason", Phrase.messageOf(e)));
         }
     }

@@ -425,7 +425,8 @@ public record RequestService(
         if (!namespaces.isKnown(request.namespace())) {
             throw request.refusal(
                     new Phrase(
-                                    "its namespace {id} does not exist. Create the namespace, or withdraw the request")
+                                    "its namespace {id} does not exist. Create the"
+                                            + " namespace, or withdraw the request")
                             .with("id", request.namespace().id()));
         }
     }
