@@ -1,5 +1,5 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import { Alert, Segmented } from 'antd';
+import { Alert, Grid, Segmented } from 'antd';
 import { useState } from 'react';
 import { listAudit, type AuditEntry } from '../../api/access';
 import { DataTable } from '../../components/DataTable';
@@ -18,6 +18,7 @@ const isoOf = (millis: number) => (millis > 0 ? new Date(millis).toISOString() :
 /** Audit trail: changes with their authors. */
 export function AuditTab() {
   const { t } = useTranslation();
+  const { sm } = Grid.useBreakpoint();
   const [filter, setFilter] = useUrlState(INITIAL);
   const [origin, setOrigin] = useState<Origin>();
   const entries = useQuery({
@@ -84,7 +85,9 @@ export function AuditTab() {
           {
             title: <span className="unseen">{t('Actions')}</span>,
             render: (_, { config, user }) =>
-              config && <GoBackButton origin={{ ...config, at: config.began, user }} onClick={setOrigin} />,
+              config && (
+                <GoBackButton origin={{ ...config, at: config.began, user }} onClick={setOrigin} isCompact={!sm} />
+              ),
           },
         ]}
       />

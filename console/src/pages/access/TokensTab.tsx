@@ -47,7 +47,7 @@ export function TokensTab() {
         columns={[
           { title: t('Name'), render: (_, one) => <Name text={one.name} /> },
           { title: t('Roles'), render: (_, one) => plain(one.roles.join(', ')) },
-          { title: t('Created by'), render: (_, one) => plain(t.user(one.createdBy)) },
+          { title: t('Created by'), responsive: ['sm'], render: (_, one) => plain(t.user(one.createdBy)) },
           {
             title: t('Expires'),
             render: (_, one) => (
@@ -57,8 +57,8 @@ export function TokensTab() {
               </span>
             ),
           },
-          { title: t('Last used'), render: (_, one) => <Time at={one.lastUsedAt} /> },
-          { title: t('Address'), render: (_, one) => plain(one.lastUsedFrom) },
+          { title: t('Last used'), responsive: ['sm'], render: (_, one) => <Time at={one.lastUsedAt} /> },
+          { title: t('Address'), responsive: ['sm'], render: (_, one) => plain(one.lastUsedFrom) },
           {
             key: 'actions',
             align: 'right',

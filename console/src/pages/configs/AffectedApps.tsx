@@ -6,6 +6,7 @@ import { SilentNodes } from '../../components/SilentNodes';
 import { plain } from '../../components/text';
 import { useTranslation } from '../../i18n';
 import { isOnGray } from './grayClients';
+import { nameOf } from './listenerName';
 
 export const LISTENERS_MAX = 500;
 
@@ -20,7 +21,7 @@ export function AffectedApps({ listeners, omitted }: Props) {
   const { t } = useTranslation();
   if (listeners.length + omitted === 0) return null;
   const counts = new Map<string, number>();
-  for (const { app } of listeners) counts.set(app, (counts.get(app) ?? 0) + 1);
+  for (const app of listeners.map(nameOf)) counts.set(app, (counts.get(app) ?? 0) + 1);
   return (
     <p className="gap-above">
       {t('Affected applications:')}{' '}

@@ -9,6 +9,7 @@ import { numberProblem } from '../../components/numbers';
 import { addressesIn, plain } from '../../components/text';
 import { useTranslation } from '../../i18n';
 import { PERCENTAGES, percentOf, reaches, type TypedClients } from './grayClients';
+import { nameOf } from './listenerName';
 
 const STEPS = [5, 25, 50, 100];
 const ASKED_CONFIGS = 10;
@@ -20,7 +21,7 @@ async function findListeners(places: ConfigKey[]) {
     places.slice(0, ASKED_CONFIGS).map((place) => listListeningClients(place, 1, OFFERED)),
   );
   return {
-    apps: [...new Map(pages.flatMap((page) => page.pageItems).map((one) => [one.ip, one.app]))],
+    apps: [...new Map(pages.flatMap((page) => page.pageItems).map((one) => [one.ip, nameOf(one)]))],
     hasMore: places.length > ASKED_CONFIGS || pages.some((page) => page.totalCount > OFFERED),
   };
 }

@@ -149,6 +149,7 @@ final class ConsoleTest {
                 other,
                 "server.address=127.0.0.1",
                 "server.port=" + port,
+                "nacos.core.auth.admin.enabled=false",
                 "nacos.core.auth.console.enabled=false");
         start(other);
         try {

@@ -30,6 +30,11 @@ public record ExpectedVersion(String digest) {
         return UUID.nameUUIDFromBytes(all.toString().getBytes(UTF_8)).toString().replace("-", "");
     }
 
+    @Override
+    public String toString() {
+        return digest;
+    }
+
     public boolean isAny() {
         return digest.isEmpty();
     }

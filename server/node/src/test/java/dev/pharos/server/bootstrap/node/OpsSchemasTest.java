@@ -73,6 +73,7 @@ final class OpsSchemasTest {
     private static final Pattern OPS = Pattern.compile("/v3/(?:admin|console)/ops(/.*)");
     private static final Pattern REFERENCE = Pattern.compile("#/components/schemas/(\\w+)");
     private static final String CONSOLE = "/nacos/v3/console/ops";
+    private static final String ADMIN = "/nacos/v3/admin/ops";
     private static final String JSON = "application/json";
     private static final String CONFIG = "groupName=G&dataId=app.yaml";
 
@@ -188,6 +189,21 @@ final class OpsSchemasTest {
         call("GET /config/version", CONFIG + "&row=" + row);
         call("GET /config/compare", "targetNamespaceId=dev");
         call("GET /config/search", "text=a");
+        call("GET /config", CONFIG);
+        String clone = "dataId=clone&ids=" + idOf("app.yaml");
+        call("POST /config/clone/preview", clone);
+        call("POST /config/clone", clone);
+        call("POST /config/remove", "ids=" + idOf("clone"));
+        String synced =
+                """
+                {"configs": [{"groupName": "G", "dataId": "a", "md5": "secret", "request": 0}]}""";
+        callWithJson("POST /config/sync", "", synced);
+        call("GET /config/sync", "");
+    }
+
+    private String idOf(String dataId) throws Exception {
+        JsonObject found = at(call("GET /config/list", "dataId=" + dataId), "data");
+        return found.objects("pageItems").getFirst().text("id", "");
     }
 
     /** Connects a client that listens, registers, subscribes and holds a lock, without a login. */
@@ -268,6 +284,7 @@ final class OpsSchemasTest {
         open("GET /config/export");
         check("POST /config/import/preview", upload("/config/import/preview?policy=SKIP", zip));
         check("POST /config/import/preview", upload("/config/import/preview", new byte[1]));
+        check("POST /request/import/check", upload("/request/import/check?policy=SKIP", zip));
         check("POST /request/import", upload("/request/import?policy=SKIP", zip));
         HttpResponse<String> events = upload("/config/import?policy=SKIP", zip);
         checkMediaType("POST /config/import", events);
@@ -317,6 +334,7 @@ final class OpsSchemasTest {
                 {"note": "n", "changes": [{"groupName": "G", "dataId": "app.yaml", "content": "b"},
                   {"dataId": "broken.json", "type": "json", "content": "{"}]}\
                 """;
+        callWithJson("POST /request/check", "namespaceId=dev&force=true", edits);
         JsonObject created = callWithJson("POST /request", "namespaceId=dev&force=true", edits);
         String id = "id=" + at(created, "data").text("id", "");
         call("POST /request/comment", id + "&text=why&place=G/app.yaml:1");
@@ -361,6 +379,7 @@ final class OpsSchemasTest {
 
         call("DELETE /instance/override", stored);
         call("DELETE /instance", stored);
+        call("POST /instance", stored);
     }
 
     private void useRecovery() throws Exception {
@@ -464,7 +483,7 @@ final class OpsSchemasTest {
 
     private HttpRequest.Builder request(String name, String query, String body) {
         String[] parts = name.split(" ", 2);
-        String path = CONSOLE + parts[1] + "?" + query;
+        String path = (parts[1].equals("/config/sync") ? ADMIN : CONSOLE) + parts[1] + "?" + query;
         return NodeHttp.request(node.assembly().httpPort(), parts[0], path, body);
     }
 

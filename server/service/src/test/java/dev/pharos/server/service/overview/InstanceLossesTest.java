@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.PersistentCommand;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -20,6 +21,14 @@ final class InstanceLossesTest {
                 .containsExactly(
                         new InstanceLosses.Loss(USERS, 2, 5, 0),
                         new InstanceLosses.Loss(ORDERS, 10, 5, 6));
+    }
+
+    @Test
+    void aDeliberateDeletionIsNoLoss() {
+        losses.record(Map.of(ORDERS, 1L, USERS, 2L), 5);
+        losses.observe(new PersistentCommand.RemoveService(ORDERS));
+        losses.record(Map.of(), 6);
+        assertThat(losses.all()).extracting(InstanceLosses.Loss::service).containsExactly(USERS);
     }
 
     @Test

@@ -1,0 +1,108 @@
+package dev.pharos.server.cli.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pharos.server.cli.config.CliNode.Result;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code config sync} in a pipeline, beside people who change the same namespace. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class SyncDriftTest {
+    private final Path folder;
+    private final CliNode at;
+
+    SyncDriftTest(@TempDir Path folder) throws Exception {
+        this.folder = folder;
+        this.at = new CliNode(folder);
+    }
+
+    @AfterAll
+    void stop() throws IOException {
+        at.close();
+    }
+
+    @Test
+    void aChangeOnTheNodeStaysUntilItIsOverwrittenByName() throws IOException {
+        Path root = pulled("repair");
+        Files.writeString(root.resolve("g/a"), "from Git");
+        sync(root, "--apply").exits(0);
+        sync(root, "--drift").exits(0);
+
+        at.publish("repair", "g", "a", "pulled");
+        Files.writeString(root.resolve("g/b"), "new");
+        assertThat(sync(root, "--drift").exits(1).out()).contains("g/a").doesNotContain("g/b");
+        assertThat(sync(root, "--apply").exits(2).err()).contains("--overwrite g/a");
+        assertThat(content("repair", "a")).isEqualTo("pulled");
+        assertThat(content("repair", "b")).isEmpty();
+
+        sync(root, "--apply --overwrite g/a").exits(0);
+        assertThat(content("repair", "a")).isEqualTo("from Git");
+    }
+
+    @Test
+    void aChangeThatReachesTheFolderIsNoDrift() throws IOException {
+        Path root = pulled("adopted");
+        at.publish("adopted", "g", "a", "repaired");
+        Files.writeString(root.resolve("g/a"), "repaired");
+        sync(root, "--apply").exits(0);
+
+        Files.writeString(root.resolve("g/a"), "next");
+        sync(root, "--apply").exits(0);
+        assertThat(content("adopted", "a")).isEqualTo("next");
+    }
+
+    @Test
+    void pruneKeepsExcludedConfigurationsAndSecrets() throws IOException {
+        Path root = pulled("pruned");
+        at.publish("pruned", "g", "cipher-db", "hunter2");
+        at.publish("pruned", "g", "generated", "by a program");
+        sync(root, "--apply --prune --max-removals 9").exits(2);
+
+        Result done = sync(root, "--apply --prune --max-removals 9 --exclude g/gen*").exits(0);
+        assertThat(done.out() + done.err()).doesNotContain("hunter2");
+        assertThat(content("pruned", "cipher-db")).isEqualTo("hunter2");
+        assertThat(content("pruned", "generated")).isEqualTo("by a program");
+    }
+
+    @Test
+    void aRepeatedSyncOpensNoSecondRequest() throws IOException {
+        Path root = pulled("reviewed");
+        Files.writeString(root.resolve("g/a"), "first");
+        String id = request(root);
+        assertThat(request(root)).isEqualTo(id);
+
+        Files.writeString(root.resolve("g/a"), "second");
+        assertThat(request(root)).isEqualTo(id);
+        at.as("ann", "request publish %", id).exits(0);
+        assertThat(content("reviewed", "a")).isEqualTo("second");
+
+        Files.writeString(root.resolve("g/a"), "third");
+        assertThat(request(root)).isNotEqualTo(id);
+    }
+
+    private Path pulled(String namespace) throws IOException {
+        at.publish(namespace, "g", "a", "pulled");
+        Path root = folder.resolve(namespace);
+        at.as("ann", "config pull % --namespace %", root, namespace).exits(0);
+        return root;
+    }
+
+    private Result sync(Path root, String options) {
+        return at.as("ann", "config sync % " + options, root);
+    }
+
+    private String request(Path root) {
+        Result made = sync(root, "--request Git --json").exits(0);
+        return made.json().object("request").orElseThrow().text("id", "");
+    }
+
+    private String content(String namespace, String dataId) throws IOException {
+        return at.stored(namespace, "g", dataId).text("content", "");
+    }
+}
