@@ -16,7 +16,9 @@ const inOwnRow = (name: string) => (page: Page, _: string, namespaceId: string) 
 
 async function withWebhook(name: string) {
   await data('POST', WEBHOOK, { name, url: 'http://127.0.0.1:9/', events: 'finding' });
-  onTestFinished(async () => void (await call('DELETE', WEBHOOK, { name })));
+  onTestFinished(async () => {
+    await call('DELETE', WEBHOOK, { name });
+  });
   return 'webhooks';
 }
 
@@ -34,7 +36,9 @@ async function withLink(namespaceId: string) {
   await there('v3/console/cs/config', { ...configIn(namespaceId, 'a.txt'), content: 'theirs' });
   await publish(configIn(namespaceId, 'a.txt'), { content: 'ours' });
   await data('POST', LINK, { name: 'old', to: other.slice(0, -1), namespaces: namespaceId });
-  onTestFinished(async () => void (await call('DELETE', LINK, { name: 'old' })));
+  onTestFinished(async () => {
+    await call('DELETE', LINK, { name: 'old' });
+  });
   return 'links';
 }
 

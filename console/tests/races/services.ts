@@ -29,7 +29,7 @@ const annotate = (namespaceId: string) => override(namespaceId, { metadata: '{"c
 const readService = (namespaceId: string) => data('GET', 'v3/console/ns/service', service(namespaceId));
 
 /** Saves again after the refusal, and expects the changes of both users. */
-const savesBoth = (read: (namespaceId: string) => Promise<unknown>, both: object): Race['then'] =>
+const savesBoth = (read: (namespaceId: string) => Promise<unknown>, both: object): NonNullable<Race['then']> =>
   async function saveAgain(page, namespaceId) {
     await answer(page, 'Close');
     await answer(page, 'Save');

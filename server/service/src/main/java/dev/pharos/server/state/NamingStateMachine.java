@@ -4,6 +4,7 @@ import dev.pharos.core.command.Outcome;
 import dev.pharos.core.contact.RetentionRule;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.EditedInstance;
 import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.InstanceOverride;
@@ -244,7 +245,8 @@ public final class NamingStateMachine implements InstanceRecords {
     }
 
     /** Returns the instances at these addresses with their overrides and digests, at one moment. */
-    public CompletionStage<List<Edited>> edited(ServiceName service, List<Instance> instances) {
+    public CompletionStage<List<EditedInstance>> edited(
+            ServiceName service, List<Instance> instances) {
         return queue.post(
                 () -> {
                     var overrides = state.overrides(service);
@@ -252,7 +254,7 @@ public final class NamingStateMachine implements InstanceRecords {
                     return instances.stream()
                             .map(
                                     one ->
-                                            new Edited(
+                                            new EditedInstance(
                                                     view.flatMap(now -> now.find(one.address()))
                                                             .orElse(one),
                                                     Optional.ofNullable(
@@ -267,9 +269,6 @@ public final class NamingStateMachine implements InstanceRecords {
             ServiceName service, Instance.Address address) {
         return queue.post(() -> state.withoutNeedlessEnabling(service, address));
     }
-
-    /** An instance as clients get it, with the override that an operator has set. */
-    public record Edited(Instance instance, Optional<InstanceOverride> override, String digest) {}
 
     /** Returns whether a command is being replayed at startup or while this node catches up. */
     private boolean isPast(PersistentCommand command) {

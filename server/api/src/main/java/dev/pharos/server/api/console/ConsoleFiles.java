@@ -8,6 +8,7 @@ import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Param;
 import dev.pharos.server.api.endpoint.Request;
+import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.response.ApiErrors;
 import java.io.ByteArrayInputStream;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 
 /**
@@ -41,22 +43,11 @@ public final class ConsoleFiles implements Endpoints {
                     + " console/build.sh, and build Pharos again. The APIs work without the"
                     + " console.\n";
 
-    /**
-     * Sends the browser to the same address with a trailing slash, because the console uses
-     * relative links. A Location header cannot do that: a proxy may serve the console under another
-     * name, which only the browser knows.
-     */
-    private static final String ADDS_SLASH =
-            """
-            <!doctype html><title>Pharos</title><script nonce="__NONCE__">
-            const to = new URL(location); to.pathname += '/'; location.replace(to);
-            </script>
-            """;
-
     private static final String FOR_GOOD = "public, max-age=31536000, immutable";
     private static final Map<String, String> TYPES =
             Map.of("js", "text/javascript;charset=UTF-8", "css", "text/css;charset=UTF-8");
 
+    private static final Pattern HOST_WITH_PORT = Pattern.compile("[\\w.:\\[\\]-]+:\\d+");
     private static final Param<String> ASSET = pathEnd("name").required();
 
     private final SecureRandom random = new SecureRandom();
@@ -96,11 +87,26 @@ public final class ConsoleFiles implements Endpoints {
                         .blocking(this::asset));
     }
 
+    /**
+     * Returns an absolute URL, as Nacos does, because a proxy that renames the path rewrites only
+     * such URLs. The URL is relative if a proxy may have changed the port or the scheme.
+     */
+    private static String folderOf(HttpCall call) {
+        String path = call.path();
+        return call.header("Host")
+                .filter(host -> HOST_WITH_PORT.matcher(host).matches())
+                .filter(_ -> call.header("X-Forwarded-Proto").isEmpty())
+                .map(host -> call.scheme() + "://" + host + path + "/")
+                .orElse(path.substring(path.lastIndexOf('/') + 1) + "/");
+    }
+
     private HttpResponse page(Request request) {
         String path = request.call().path();
-        boolean lacksSlash = !path.endsWith("/") && !path.endsWith(".html");
-        Optional<byte[]> page =
-                files.apply(PAGE).map(bytes -> lacksSlash ? ADDS_SLASH.getBytes(UTF_8) : bytes);
+        if (!path.endsWith("/") && !path.endsWith(".html")) {
+            // Redirect to the path with a trailing slash, because the page uses relative links.
+            return HttpResponse.empty(302).withHeader("Location", folderOf(request.call()));
+        }
+        Optional<byte[]> page = files.apply(PAGE);
         if (page.isEmpty()) {
             return HttpResponse.text(404, MISSING);
         }

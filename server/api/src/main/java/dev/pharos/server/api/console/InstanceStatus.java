@@ -5,13 +5,13 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.CopyMark;
+import dev.pharos.core.naming.EditedInstance;
 import dev.pharos.core.naming.HealthCheckState;
 import dev.pharos.core.naming.HeartbeatPolicy;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.server.api.json.naming.InstanceJson;
 import dev.pharos.server.service.naming.InstanceCheckService.Check;
 import dev.pharos.server.spi.naming.InstanceRecords.Contact;
-import dev.pharos.server.state.NamingStateMachine;
 import java.util.Map;
 import java.util.Optional;
 
@@ -62,7 +62,7 @@ public record InstanceStatus(
 
     static InstanceStatus of(
             ServiceName service,
-            NamingStateMachine.Edited edited,
+            EditedInstance edited,
             Check check,
             Optional<Contact> contact,
             boolean isUnconfirmedCopy) {

@@ -51,7 +51,15 @@ public final class IpAddressParser {
      * machine has only IPv6.
      */
     public static String reportedAddress(String reported, String socket) {
-        return parse(reported).filter(ip -> !isLoopback(ip) || isLoopback(socket)).orElse(socket);
+        return parse(reported).map(ip -> reachable(ip, socket)).orElse(socket);
+    }
+
+    /** Replaces a loopback address from another machine by the address of the socket. */
+    public static String reachable(String reported, String socket) {
+        return parse(reported).filter(IpAddressParser::isLoopback).isPresent()
+                        && !isLoopback(socket)
+                ? socket
+                : reported;
     }
 
     private static boolean isLoopback(String ip) {

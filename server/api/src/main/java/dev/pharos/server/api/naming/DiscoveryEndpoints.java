@@ -100,8 +100,9 @@ public record DiscoveryEndpoints(
         }
         ServiceList list =
                 UdpSender.receiver(
-                                IpAddressParser.reportedAddress(
-                                        request.get(UDP_IP).orElse(""), caller.ip()),
+                                request.get(UDP_IP)
+                                        .map(ip -> IpAddressParser.reachable(ip, caller.ip()))
+                                        .orElse(caller.ip()),
                                 request.get(UDP_PORT))
                         .filter(_ -> settings.current().isOn(NamingSetting.PUSH))
                         .flatMap(to -> subscriptions.subscribe(caller, service, clusters, to))

@@ -261,7 +261,7 @@ public record RequestEndpoints(
     }
 
     private static ChangePlanner.Edits edits(Request r, ImportPreview preview) {
-        return new ChangePlanner.Edits(preview.edits(), r.get(FORCE), true, preview.seen());
+        return new ChangePlanner.Edits(preview.edits(), r.get(FORCE), true, preview.seen().get());
     }
 
     private ImportedRequest importArchive(Request r) {

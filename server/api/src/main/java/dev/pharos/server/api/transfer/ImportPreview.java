@@ -19,6 +19,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * What the import of an archive would do. If the whole file would be refused, the code of the
@@ -32,7 +33,7 @@ public record ImportPreview(
         EnumMap<Action, Long> counts,
         List<ImportStep> items,
         Optional<String> digest,
-        @JsonIgnore Map<ConfigKey, ExpectedVersion> seen,
+        @JsonIgnore Supplier<Map<ConfigKey, ExpectedVersion>> seen,
         @JsonIgnore Optional<Refusal> cause,
         Optional<Phrase> refusal,
         @JsonUnwrapped ImportRemarks remarks) {
@@ -47,7 +48,7 @@ public record ImportPreview(
                 counts,
                 steps,
                 Optional.of(plan.digest()),
-                plan.seen(),
+                plan::seen,
                 refusal,
                 refusal.map(Refusal::phrase),
                 ImportRemarks.of(remarks));

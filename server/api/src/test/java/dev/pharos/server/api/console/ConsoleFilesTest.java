@@ -40,13 +40,20 @@ final class ConsoleFilesTest {
     }
 
     @Test
-    void letsTheBrowserAddTheSlashBecauseAProxyMayRenameThePath() {
+    void redirectsToTheFolderOfThePage() {
         HttpResponse response = get(FILES, "/nacos", Map.of());
+        assertThat(response.status()).isEqualTo(302);
+        assertThat(header(response, "Location")).contains("nacos/");
+    }
 
-        assertThat(header(response, "Location")).isEmpty();
-        assertThat(text(response))
-                .contains("to.pathname += '/'")
-                .doesNotContain("nacos", "__NONCE");
+    @Test
+    void redirectsToAnAbsoluteUrlThatAProxyCanRewrite() {
+        HttpResponse direct = get(FILES, "/nacos", Map.of("Host", "[::1]:8848"));
+        HttpResponse secure =
+                get(FILES, "/nacos", Map.of("Host", "a:8443", "X-Forwarded-Proto", "https"));
+
+        assertThat(header(direct, "Location")).contains("http://[::1]:8848/nacos/");
+        assertThat(header(secure, "Location")).contains("nacos/");
     }
 
     @Test

@@ -328,13 +328,14 @@ final class CommandRulesTest {
             assertThat(at.as("ann", create).exits(0).err()).isEmpty();
             at.as("admin", "namespace remove gone").exits(0);
             Instant before = Instant.now();
+            for (String line : List.of("request gray 1 --percent 5", "request publish 1")) {
+                assertThat(at.as("ann", line).exits(2).err()).contains("gone does not exist");
+            }
+            at.publish("gone", "g", "of-a-client.txt", "a");
             for (String line :
                     List.of(
-                            "request gray 1 --percent 5",
-                            "request publish 1",
                             "config sync " + configs + " --apply --namespace gone",
                             "request create c.txt=" + file + " --note note --namespace gone",
-                            "request rollback 1",
                             "config rollback --to " + before + " --apply --namespace gone")) {
                 assertThat(at.as("ann", line).err())
                         .as(line)

@@ -109,6 +109,12 @@ final class CommandBatchCodecLaws {
      * Returns the level whose release can read the type of a command, and the types of its steps.
      */
     private static int releasedLevel(Command<?> command) {
+        // Older releases can read this type, but do not compare the digest with a gray rule.
+        if (command instanceof ConfigCommand.Publish publish
+                && publish.gray().isPresent()
+                && publish.expected().flatMap(one -> one.metadataDigest()).isPresent()) {
+            return FeatureLevel.GRAY_CONDITIONS.number();
+        }
         int type = Byte.toUnsignedInt(CommandBatchCodec.encode(command)[0]);
         int own =
                 IntStream.rangeClosed(1, RELEASED.size())

@@ -74,6 +74,11 @@ final class AccessTest {
                     "GET /v3/console/ops/overview/changes",
                     "GET /v3/console/ops/cluster",
                     "POST /v3/console/ops/config/import",
+                    "POST /v3/console/ops/config/clone",
+                    "POST /v3/console/ops/config/clone/preview",
+                    "POST /v3/console/ops/config/remove",
+                    "GET /v3/admin/ops/config/sync", // only readable configurations
+                    "POST /v3/admin/ops/config/sync",
                     "GET /v3/console/ops/config/version",
                     "GET /v3/console/ops/service/troubled",
                     "GET /v3/console/ops/rights",
@@ -91,6 +96,8 @@ final class AccessTest {
                     "POST /config/import/preview",
                     "GET /request/list",
                     "POST /request",
+                    "POST /request/check",
+                    "POST /request/import/check",
                     "PUT /request",
                     "POST /request/import");
 

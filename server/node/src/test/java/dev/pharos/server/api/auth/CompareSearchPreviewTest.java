@@ -123,8 +123,7 @@ final class CompareSearchPreviewTest {
     @ParameterizedTest
     @CsvSource({
         "OVERWRITE, create refuse refuse overwrite unchanged create",
-        "SKIP, create refuse refuse skip skip create",
-        "ABORT, create refuse refuse stop unreached unreached"
+        "SKIP, create refuse refuse skip skip create"
     })
     void previewsWhatTheImportDoes(String policy, String actions) throws Exception {
         post("/v3/console/core/namespace", "namespaceName=n&customNamespaceId=" + policy);
@@ -161,6 +160,23 @@ final class CompareSearchPreviewTest {
                     .hasSize(1)
                     .isEqualTo(rows(report, remarks, "itemName", "reason"));
         }
+    }
+
+    @Test
+    void anImportThatStopsWritesNothing() throws Exception {
+        post("/v3/console/core/namespace", "namespaceName=n&customNamespaceId=stop");
+        publish("stop", "second", "old", "");
+        byte[] zip = zip("G/first", "G/second", "G/third");
+        String compare = "compare?namespaceId=stop&targetNamespaceId=public";
+        String before = get(admin, compare).json();
+
+        JsonObject preview = upload(admin, OPS + "import/preview?namespaceId=stop", zip);
+        assertThat(rows(preview, "items", "action"))
+                .containsExactly("unreached", "stop", "unreached");
+
+        assertThat(node.upload(admin, "/v3/console/ops/config/import?namespaceId=stop", zip).body())
+                .contains("\"succCount\":0");
+        assertThat(get(admin, compare).json()).isEqualTo(before);
     }
 
     @Test

@@ -90,7 +90,7 @@ final class McpEndpointsTest {
         var statuses = edits.stream().map(edit -> edit.join().statusCode()).toList();
         assertThat(statuses).containsOnlyOnce(200);
         String asNew = form.apply("new") + "&expectedDigest=none";
-        assertThat(node.answer("PUT", api, asNew)).contains("somebody else");
+        assertThat(node.answer("PUT", api, asNew)).contains("somebody has made a change");
         assertThat(node.answer("GET", api + query, "")).contains("edit" + statuses.indexOf(200));
         assertThat(node.answer("PUT", api, asNew.replace("%221%22", "%222%22"))).startsWith("200 ");
     }

@@ -44,12 +44,12 @@ final class RollbackTest {
     }
 
     @Test
-    void keepsAFieldForWhichTheRowHasNoValue() {
+    void emptiesAFieldThatWasEmpty() {
         publish("bare", "content=1&desc=", SECOND);
 
         rollBack("bare", "");
 
-        assertThat(fields("bare")).containsExactly("1", "json", "new", "pay", "y");
+        assertThat(fields("bare")).containsExactly("1", "text", "", "", "");
     }
 
     @Test
