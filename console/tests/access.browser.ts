@@ -41,6 +41,7 @@ test('a user starts in a namespace that it may read, and changes its password', 
   await page.getByText('Change my password').click();
   await page.getByLabel('Current password').fill('wrong');
   await page.getByLabel('The new password').fill('her-new-one');
+  await page.getByLabel('Type it again').fill('her-new-one');
   await answer(page, 'Save');
   await page.getByText('Old password is invalid').waitFor();
   await page.getByLabel('Current password').fill('pw-of-rita');

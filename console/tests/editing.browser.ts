@@ -96,11 +96,13 @@ test('a publication changes only what was edited', async () => {
   const page = await open(pathOf(config));
   await append(page, ' two');
   await page.getByLabel('Application').fill('');
-  // The page does not learn of the colleague's change before it publishes.
-  await page.route(/\/cs\/config\?/, (route) => route.abort());
-  await publish(config, { ...fields, desc: 'of a colleague' });
   await button(page, 'Publish …').click();
   await page.getByText('Application shop → –').waitFor();
+  await publish(config, { ...fields, desc: 'of a colleague' });
+  await answer(page, 'Publish');
+  await page.getByText('Description old → of a colleague').waitFor();
+  await answer(page, 'Put the result into the editor');
+  await button(page, 'Publish …').click();
   await answer(page, 'Publish');
   await page.getByText('Published', { exact: true }).waitFor();
   expect(await read(config)).toMatchObject({

@@ -43,6 +43,7 @@ async function write(text: string): Promise<void> {
 test('the first visitor chooses the password', async () => {
   await page.goto(url);
   await page.getByLabel('Password').fill(PASSWORD);
+  await page.getByLabel('Type it again').fill(PASSWORD);
   await look(page, 'login');
   await button('Set the password and log in').click();
   await page.getByRole('heading', { name: 'Overview' }).waitFor();

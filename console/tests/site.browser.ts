@@ -10,9 +10,12 @@ const open = withBrowser();
 test('the console opens without a slash behind a proxy that renames its path', async () => {
   const proxy = createServer((from, to) => {
     const target = new URL((from.url ?? '').replace(/^\/registry/, '/nacos'), url);
-    const forwarded = request(target, { method: from.method, headers: from.headers }, (answer) =>
-      answer.pipe(to.writeHead(answer.statusCode ?? 502, answer.headers)),
-    );
+    // By default, nginx replaces the Host header and rewrites a Location in this way.
+    const headers = { ...from.headers, host: target.host };
+    const forwarded = request(target, { method: from.method, headers }, (answer) => {
+      answer.headers.location &&= answer.headers.location.replace(url, '/registry/');
+      answer.pipe(to.writeHead(answer.statusCode ?? 502, answer.headers));
+    });
     from.pipe(forwarded);
   }).listen(0, '127.0.0.1');
   onTestFinished(() => proxy.close().closeAllConnections());

@@ -127,10 +127,11 @@ export function ContentTab({ place, current, grays, digest, onShowGrays }: Props
   const tags = shown.configTags === '' ? [] : shown.configTags.split(',');
   const hasManyTags = tags.length > TAGS_MAX && shown.configTags !== stored.configTags;
   const canPublish = isNamed && isChanged && !idProblem && !groupProblem && !hasManyTags;
+  // A new name may have gray releases without a main version.
+  const seenDigest = isNew ? (taken.data?.digest ?? digest) : digest;
   const askPublish = () => {
     if (isOld) setJoined(edited);
-    // A new name may have gray releases without a main version.
-    else if (canPublish) setPreview({ ...edited, digest: taken.data?.digest ?? digest, exists: current !== null });
+    else if (canPublish) setPreview({ ...edited, digest: seenDigest, exists: current !== null });
   };
 
   return (
