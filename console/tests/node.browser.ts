@@ -115,7 +115,7 @@ test('a content reaches some addresses first', async () => {
   await write(`${YAML}\n# ${HOSTILE}`);
   await button('Publish …').click();
   await page.getByText('Gray release (Beta)').click();
-  await page.getByRole('textbox', { name: 'Addresses' }).fill('10.0.0.5');
+  await page.getByRole('textbox', { name: 'Addresses', exact: true }).fill('10.0.0.5');
   await button(/^Start the gray release$/).click();
   await page.locator('.card').getByText('10.0.0.5').waitFor();
   await page.getByText('onerror').first().waitFor();

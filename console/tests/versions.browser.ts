@@ -84,7 +84,7 @@ test('a gray release shows in the list, the editor and the dialogs', async () =>
   await append(page, ' trial');
   await button(page, 'Publish …').click();
   await page.getByText('Gray release (Beta)').click();
-  await page.getByRole('textbox', { name: 'Addresses' }).fill('127.0.1.1');
+  await page.getByRole('textbox', { name: 'Addresses', exact: true }).fill('127.0.1.1');
   await answer(page, 'Start the gray release');
   await page.getByRole('tab', { name: 'Gray releases 1', selected: true }).waitFor();
   await page.getByRole('link', { name: 'Back' }).click();
