@@ -260,6 +260,7 @@ export const ADMINISTRATION_RACES: Races = {
       sees: [/password/i],
     },
   ],
+  'app/Frame.tsx': [NO_WRITE],
   'app/Gate.tsx': [NO_WRITE],
   'pages/ConfigsPage.tsx': [NO_WRITE],
   'components/QuickOpen.tsx': [NO_WRITE],

@@ -333,6 +333,10 @@ final class Model {
                 || (space != null && !(space.isRemoved() && isEmpty(namespace)));
     }
 
+    boolean isKnown(String namespace) {
+        return isListed(namespace) || !isEmpty(namespace);
+    }
+
     boolean hasRole(String role) {
         return roles.stream().anyMatch(one -> one.role().equals(role));
     }

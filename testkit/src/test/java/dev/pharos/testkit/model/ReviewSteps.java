@@ -298,6 +298,7 @@ record ReviewSteps(Api api, Model model, Choices choose) {
     private boolean mayBePublished(ChangeRequest request) {
         return isWaiting(request)
                 && isCurrent(request.changes())
+                && model.isKnown(request.namespace())
                 && (request.status().equals("APPROVED")
                         || !model.protectedNamespaces.contains(request.namespace()));
     }
