@@ -175,14 +175,14 @@ final class ConfigSyncCli implements Callable<Integer> {
         LastSync last = LastSync.read(command.ops(), target);
         List<ConfigKey> drift =
                 plan.drift(last).stream().filter(matching(overwritten).negate()).toList();
-        if (plan.isBlind(last)) {
+        if (plan.cannotDetectDrift(last)) {
             command.note(
                     new Phrase(
                             "pharos: warning: no earlier sync or pull of this namespace"
                                     + " is recorded, so changes on the node cannot be recognized"));
         }
         if (listsDrift) {
-            return listDrift(drift, plan.isBlind(last));
+            return listDrift(drift, plan.cannotDetectDrift(last));
         }
         Map<String, String> forced =
                 apply.force().parameters(folder.files().keySet(), folder.files());
@@ -209,13 +209,13 @@ final class ConfigSyncCli implements Callable<Integer> {
     }
 
     /** Without an earlier version, each difference may be drift, so the answer is negative too. */
-    private int listDrift(List<ConfigKey> drift, boolean isBlind) {
+    private int listDrift(List<ConfigKey> drift, boolean cannotDetectDrift) {
         names(drift).forEach(name -> command.line(DRIFTED.with("name", name)));
-        if (drift.isEmpty() && !isBlind) {
+        if (drift.isEmpty() && !cannotDetectDrift) {
             command.line(new Phrase("a sync would undo no change on the node"));
         }
         command.result(json -> json.texts("drift", names(drift)));
-        return drift.isEmpty() && !isBlind ? 0 : ExitCodes.NEGATIVE;
+        return drift.isEmpty() && !cannotDetectDrift ? 0 : ExitCodes.NEGATIVE;
     }
 
     private Optional<Phrase> refusal(List<ConfigKey> drift) {

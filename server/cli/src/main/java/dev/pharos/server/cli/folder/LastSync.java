@@ -38,7 +38,9 @@ public record LastSync(Namespace namespace, SortedMap<ConfigKey, SyncedConfig> r
                         .map(data -> data.list("configs", Synced.class))
                         .orElse(List.of())) {
             ConfigKey key = one.name().in(namespace);
-            records.put(key, new SyncedConfig(key, one.md5(), one.request()));
+            // After a change request, the node reports the real md5. A pull would write it to Git.
+            String md5 = key.isCipher() && !one.md5().equals(NO_MD5) ? SECRET : one.md5();
+            records.put(key, new SyncedConfig(key, md5, one.request()));
         }
         return new LastSync(namespace, records);
     }

@@ -155,7 +155,7 @@ public final class SyncPlan {
     }
 
     /** Returns whether the plan replaces contents although it cannot recognize drift. */
-    public boolean isBlind(LastSync last) {
+    public boolean cannotDetectDrift(LastSync last) {
         return last.isUnknownTo(folder.index()) && count("new") < differences.size();
     }
 

@@ -86,6 +86,18 @@ final class SyncDriftTest {
         assertThat(request(root)).isNotEqualTo(id);
     }
 
+    @Test
+    void theIndexOfAFolderHasNoChecksumOfASecret() throws IOException {
+        Path root = pulled("hidden");
+        Files.writeString(root.resolve("g/cipher-db"), "hunter2");
+        at.as("ann", "request publish %", request(root)).exits(0);
+
+        at.as("ann", "config pull % --namespace hidden", root).exits(0);
+
+        String md5 = at.stored("hidden", "g", "cipher-db").text("md5", "");
+        assertThat(root.resolve(".pharos")).content().contains("cipher-db").doesNotContain(md5);
+    }
+
     private Path pulled(String namespace) throws IOException {
         at.publish(namespace, "g", "a", "pulled");
         Path root = folder.resolve(namespace);
