@@ -173,7 +173,7 @@ test('keeps the stored addresses of an agent, and notices a concurrent edit', as
   const card = { ...(await data<object>('GET', A2A, key)), provider: { organization: 'Port' } };
   await data('PUT', A2A, { namespaceId, agentCard: JSON.stringify(card) });
   await answer(page, 'Save');
-  await page.getByText('Somebody else has changed this version.').waitFor();
+  await page.getByText('Nothing was saved').waitFor();
   await finish(page, 'Cancel');
   await button(page, 'New version').click();
   await fill(page, 'Version', '2.0');

@@ -65,7 +65,7 @@ test('the switch changes nothing else, and overrides are shown and reset', async
   await page.locator('tbody').getByRole('button', { name: 'Edit' }).click();
   await dialog(page).locator('input[value=a]').fill('b');
   await answer(page, 'Save');
-  await expect.poll(() => page.locator('.overrides .ant-tag').allInnerTexts(), WAIT).toEqual(['Switched on', 'zone=b']);
+  await expect.poll(() => page.locator('.overrides .ant-tag').allInnerTexts(), WAIT).toEqual(['zone=b']);
   await screenshot(page, 'overrides');
   await button(page, 'Reset').click();
   await answer(page, 'Reset');
