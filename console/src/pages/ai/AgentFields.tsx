@@ -2,12 +2,13 @@ import { Form, Radio } from 'antd';
 import { nameRule } from '../../components/nameRules';
 import { useTranslation } from '../../i18n';
 import { JsonField, RequiredText } from './fields';
+import { ifEdited } from './ifEdited';
 
 export function AgentFields() {
   const { t } = useTranslation();
   return (
     <>
-      <RequiredText name="url" label="URL" rules={[nameRule('endpointUrl', t)]} />
+      <RequiredText name="url" label="URL" rules={[ifEdited('url', nameRule('endpointUrl', t))]} />
       <div className="ai-row">
         <RequiredText name="transport" label={t('Transport')} />
         <RequiredText name="protocolVersion" label={t('A2A protocol version')} />

@@ -6,6 +6,7 @@ import { PORTS } from '../../components/numbers';
 import { plain } from '../../components/text';
 import { useTranslation } from '../../i18n';
 import { RequiredText } from './fields';
+import { ifEdited } from './ifEdited';
 import { canKeepEndpoints, ownsService } from './serverValues';
 
 /** Asks where clients reach a remote MCP server. */
@@ -41,7 +42,7 @@ export function EndpointFields({ server, isCopy }: { server: Members; isCopy: bo
         )}
         {source === 'address' && (
           <>
-            <RequiredText name="address" label={t('Host or IP')} rules={[nameRule('host', t)]} />
+            <RequiredText name="address" label={t('Host or IP')} rules={[ifEdited('address', nameRule('host', t))]} />
             <NumberField name="port" label={t('Port')} range={PORTS} />
           </>
         )}
@@ -52,7 +53,7 @@ export function EndpointFields({ server, isCopy }: { server: Members; isCopy: bo
           </>
         )}
       </div>
-      <Form.Item name="path" label={t('Path')} rules={[nameRule('path', t)]}>
+      <Form.Item name="path" label={t('Path')} rules={[ifEdited('path', nameRule('path', t))]}>
         <Input />
       </Form.Item>
     </>
