@@ -69,7 +69,9 @@ import picocli.CommandLine.Parameters;
 final class ConfigSyncCli implements Callable<Integer> {
 
     private static final Phrase DRIFTED =
-            new Phrase("changed on the node since the last sync: {name}");
+            new Phrase("changed on the node, but not by a recorded sync: {name}");
+    private static final Phrase UNCHECKED_SECRET =
+            new Phrase("may have changed on the node, because no sync records a secret: {name}");
 
     @Mixin private NodeCommand command = new NodeCommand();
     @Mixin private ContentFile content = new ContentFile();
@@ -175,14 +177,8 @@ final class ConfigSyncCli implements Callable<Integer> {
         LastSync last = LastSync.read(command.ops(), target);
         List<ConfigKey> drift =
                 plan.drift(last).stream().filter(matching(overwritten).negate()).toList();
-        if (plan.cannotDetectDrift(last)) {
-            command.note(
-                    new Phrase(
-                            "pharos: warning: no earlier sync or pull of this namespace"
-                                    + " is recorded, so changes on the node cannot be recognized"));
-        }
         if (listsDrift) {
-            return listDrift(drift, plan.cannotDetectDrift(last));
+            return listDrift(drift);
         }
         Map<String, String> forced =
                 apply.force().parameters(folder.files().keySet(), folder.files());
@@ -208,29 +204,29 @@ final class ConfigSyncCli implements Callable<Integer> {
         return keys.stream().map(Words::name).toList();
     }
 
-    /** Without an earlier version, each difference may be drift, so the answer is negative too. */
-    private int listDrift(List<ConfigKey> drift, boolean cannotDetectDrift) {
-        names(drift).forEach(name -> command.line(DRIFTED.with("name", name)));
-        if (drift.isEmpty() && !cannotDetectDrift) {
+    private static Phrase describeDrift(ConfigKey key) {
+        return (key.isCipher() ? UNCHECKED_SECRET : DRIFTED).with("name", Words.name(key));
+    }
+
+    private int listDrift(List<ConfigKey> drift) {
+        drift.forEach(key -> command.line(describeDrift(key)));
+        if (drift.isEmpty()) {
             command.line(new Phrase("a sync would undo no change on the node"));
         }
         command.result(json -> json.texts("drift", names(drift)));
-        return drift.isEmpty() && !cannotDetectDrift ? 0 : ExitCodes.NEGATIVE;
+        return drift.isEmpty() ? 0 : ExitCodes.NEGATIVE;
     }
 
     private Optional<Phrase> refusal(List<ConfigKey> drift) {
-        names(drift).forEach(name -> command.note(DRIFTED.with("name", name)));
+        drift.forEach(key -> command.note(describeDrift(key)));
         return drift.stream()
                 .findFirst()
                 .map(
                         first ->
                                 new Phrase(
-                                                "the sync would undo changes that"
-                                                        + " somebody has made on the node since"
-                                                        + " the last sync; see above (to keep"
-                                                        + " them, copy them into the folder and"
-                                                        + " commit them; to undo one, add"
-                                                        + " --overwrite {name})")
+                                                "the sync could undo changes on the node; see above (to keep"
+ + " a change, copy it into the folder; to undo it,"
+ + " add --overwrite {name})")
                                         .with("name", Words.quoted(Words.name(first))));
     }
 

@@ -97,12 +97,6 @@ public final class FolderIndex {
                 .orElse("text");
     }
 
-    /** Returns whether the index has versions of this namespace. */
-    boolean hasPulled(Namespace from) {
-        return namespace().equals(Optional.of(from))
-                && entries.stringPropertyNames().stream().anyMatch(name -> name.startsWith(PULLED));
-    }
-
     Optional<Pulled> pulled(ConfigKey key) {
         return entry(PULLED + Words.name(key))
                 .filter(_ -> namespace().equals(Optional.of(key.namespace())))

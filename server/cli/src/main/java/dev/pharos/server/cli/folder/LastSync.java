@@ -19,8 +19,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * The versions in which the last sync has left a namespace. A configuration has <i>drifted</i> if
- * somebody has changed it since then, and no pull has brought that change into the folder.
+ * The versions that the last sync has left in a namespace. A configuration has <i>drifted</i> if
+ * its version on the node comes neither from the last sync nor from a later pull into the folder.
  */
 public record LastSync(Namespace namespace, SortedMap<ConfigKey, SyncedConfig> records) {
     private static final String PATH = "/config/sync";
@@ -55,11 +55,6 @@ public record LastSync(Namespace namespace, SortedMap<ConfigKey, SyncedConfig> r
         return records.containsKey(key) ? records.get(key).md5() : NO_MD5;
     }
 
-    /** Returns whether neither the node nor the folder knows any earlier version. */
-    boolean isUnknownTo(FolderIndex index) {
-        return records.isEmpty() && !index.hasPulled(namespace);
-    }
-
     /** Returns whether a configuration has drifted. An existing secret always counts as drifted. */
     boolean hasDrifted(ConfigKey key, Optional<ConfigContent> stored, FolderIndex index) {
         String found = stored.map(ConfigContent::md5).orElse(NO_MD5);
@@ -69,7 +64,7 @@ public record LastSync(Namespace namespace, SortedMap<ConfigKey, SyncedConfig> r
                 index.pulled(key)
                         .filter(one -> one.synced().equals(md5(key)))
                         .map(FolderIndex.Pulled::md5);
-        return !isUnknownTo(index) && !found.equals(pulled.orElse(md5(key)));
+        return !found.equals(pulled.orElse(md5(key)));
     }
 
     /**

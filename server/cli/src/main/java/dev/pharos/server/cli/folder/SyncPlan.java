@@ -154,11 +154,6 @@ public final class SyncPlan {
                 .toList();
     }
 
-    /** Returns whether the plan replaces contents although it cannot recognize drift. */
-    public boolean cannotDetectDrift(LastSync last) {
-        return last.isUnknownTo(folder.index()) && count("new") < differences.size();
-    }
-
     /**
      * Returns the records for the next sync.
      *

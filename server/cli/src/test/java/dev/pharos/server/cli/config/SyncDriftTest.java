@@ -46,6 +46,21 @@ final class SyncDriftTest {
     }
 
     @Test
+    void aFirstSyncReplacesNothingThatItHasNotSeen() throws IOException {
+        at.publish("first", "g", "a", "on the node");
+        Path root = folder.resolve("first");
+        Path file = Files.createDirectories(root.resolve("g")).resolve("a");
+        Files.writeString(file, "from Git");
+        assertThat(sync(root, "--namespace first --apply").exits(2).err()).contains("g/a");
+
+        Files.writeString(file, "on the node");
+        sync(root, "--namespace first --apply").exits(0);
+        Files.writeString(file, "from Git");
+        sync(root, "--namespace first --apply").exits(0);
+        assertThat(content("first", "a")).isEqualTo("from Git");
+    }
+
+    @Test
     void aChangeThatReachesTheFolderIsNoDrift() throws IOException {
         Path root = pulled("adopted");
         at.publish("adopted", "g", "a", "repaired");
