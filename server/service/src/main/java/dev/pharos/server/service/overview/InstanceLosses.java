@@ -1,5 +1,6 @@
 package dev.pharos.server.service.overview;
 
+import java.util.stream.Collectors;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.pharos.core.model.ServiceName;
@@ -51,13 +52,19 @@ public final class InstanceLosses {
         peaks.values().removeIf(Deque::isEmpty);
     }
 
-    /** Forgets the peaks of a service after a deliberate deletion, which is no loss. */
+    /** Takes a deliberate deletion out of the peaks, because it is no loss. */
     public synchronized void observe(PersistentCommand command) {
         switch (command) {
             case PersistentCommand.RemoveService(ServiceName service) -> peaks.remove(service);
-            case PersistentCommand.Unpersist(ServiceName service, _, _) -> peaks.remove(service);
+            case PersistentCommand.Unpersist(ServiceName service, _, _) -> peaks.computeIfPresent(service, (_, all) -> lowered(all));
             default -> {}
         }
+    }
+
+    private static Deque<Peak> lowered(Deque<Peak> all) {
+        return all.stream()
+                .map(peak -> new Peak(peak.instances() - 1, peak.atMillis()))
+                .collect(Collectors.toCollection(ArrayDeque::new));
     }
 
     private void add(ServiceName service, Peak latest) {

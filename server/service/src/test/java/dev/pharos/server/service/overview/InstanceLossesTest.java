@@ -32,6 +32,14 @@ final class InstanceLossesTest {
     }
 
     @Test
+    void theDeletionOfOneInstanceHidesNoOtherLoss() {
+        losses.record(Map.of(ORDERS, 5L), 5);
+        losses.observe(new PersistentCommand.Unpersist(ORDERS, "127.0.0.1", 1));
+        losses.record(Map.of(ORDERS, 2L), 6);
+        assertThat(losses.all()).containsExactly(new InstanceLosses.Loss(ORDERS, 4, 5, 2));
+    }
+
+    @Test
     void forgetsALossAfterARecoveryOrAfterAnHour() {
         losses.record(Map.of(ORDERS, 2L, USERS, 2L), 0);
         losses.record(Map.of(ORDERS, 1L, USERS, 1L), 1);
