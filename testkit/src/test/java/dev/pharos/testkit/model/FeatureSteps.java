@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 record FeatureSteps(Api api, Model model, Choices choose) {
     static final String PROMPT = "问候 {{name}}\n\"now\"";
 
+    private static final String SEEN_CONFIG = "/v3/console/ops/config";
     private static final String CONFIG = "/v3/admin/cs/config";
     private static final String AGENTS = "/v3/admin/ai/a2a";
     private static final String PROD = ReviewSteps.PROD;
@@ -47,6 +48,7 @@ record FeatureSteps(Api api, Model model, Choices choose) {
             return "describe the absent " + key;
         }
         String value = "v" + model.history.size();
+        String seen = digest(key);
         Stream.of("desc", "configTags")
                 .map(
                         field ->
@@ -75,7 +77,20 @@ record FeatureSteps(Api api, Model model, Choices choose) {
         model.replace(
                 key,
                 new Version(old.content(), old.type(), old.app(), value, value, "", Caller.SERVER));
+        if (!old.desc().equals(value)) {
+            describe(key, "outdated", seen).expect(false);
+        }
+        describe(key, "current", digest(key)).expect(true);
+        model.replace(key, new Version(old.content(), old.type(), old.app(), value, "current", "", Caller.SERVER));
         return "set description and tags of " + key + " at the same time";
+    }
+
+    private String digest(ConfigName key) {
+        return api.get(SEEN_CONFIG).of(key).send().data().text("digest").orElseThrow();
+    }
+
+    private Api.Answer describe(ConfigName key, String desc, String expectedDigest) {
+        return api.request("PATCH", SEEN_CONFIG).of(key).with("desc", desc).with("expectedDigest", expectedDigest).send();
     }
 
     /** Returns the metadata of the version that was replaced last. */
