@@ -236,6 +236,16 @@ test('a user adds a persistent instance with its health check, and finds service
   await page.getByText('Health check of persistent instances: HTTP').waitFor();
 });
 
+test('an IPv6 address has brackets, and its link finds the instance', async () => {
+  await createNamespace('six');
+  await data('POST', 'v3/console/ops/instance', { namespaceId: 'six', serviceName: 'six', ip: '::1', port: '9' });
+  const page = await open('services?namespaceId=six&address=::1');
+  await page.getByText('[::1]:9').waitFor();
+  await page.getByRole('link', { name: 'six' }).first().click();
+  await inRow(page, '[::1]:9', 'Edit');
+  await dialog(page).getByText('[::1]:9').waitFor();
+});
+
 test('a form refuses a wrong value at its field, and never corrects it', async () => {
   await createNamespace('values');
   await data('POST', 'v3/console/ops/instance', {

@@ -1,3 +1,4 @@
+import { addressOf } from './address';
 import { call, readVersioned } from './http';
 import type { InstanceEvent } from './instanceEvents';
 import type { Query, Schema } from './requests';
@@ -113,13 +114,11 @@ const placeOf = (key: ServiceKey, { ip, port, clusterName, digest }: Instance) =
 
 export const instanceSubject = (key: ServiceKey, { ip, port, clusterName }: Instance): Subject<Instance> => ({
   read: async () => {
-    const { pageItems } = await listInstances({ ...key, clusterName, address: addressOf(ip, port) });
+    const { pageItems } = await listInstances({ ...key, clusterName, address: addressOf({ ip, port }) });
     return pageItems.find((one) => one.ip === ip && one.port === port) ?? null;
   },
   describe: ({ weight, enabled, metadata, override }) => ({ weight, enabled, metadata, override }),
 });
-
-export const addressOf = (ip: string, port: number | string): string => `${ip.includes(':') ? `[${ip}]` : ip}:${port}`;
 
 /** Is refused if a persistent instance has this address already. */
 export const addPersistentInstance = (

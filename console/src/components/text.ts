@@ -1,3 +1,4 @@
+import { addressOf } from '../api/address';
 import type { Translate } from '../i18n';
 
 const codeOf = (c: string): string => `\\u${c.charCodeAt(0).toString(16).padStart(4, '0')}`;
@@ -40,8 +41,5 @@ export function addressesIn(text: string): string[] {
 export const authorOf = ({ user, ip }: { user: string; ip: string }, t: Translate): string =>
   plain([t.user(user), ip].filter((part) => part !== '').join(' · '));
 
-/** Returns an address for display, with an IPv6 address in brackets. The port 0 means "unknown". */
-export function withPort({ ip, port }: { ip: string; port: number }): string {
-  if (!(port > 0)) return plain(ip);
-  return plain(`${ip.includes(':') && !ip.startsWith('[') ? `[${ip}]` : ip}:${port}`);
-}
+/** Returns an address for display. The port 0 means "unknown". */
+export const withPort = (place: { ip: string; port: number }): string => plain(place.port > 0 ? addressOf(place) : place.ip);

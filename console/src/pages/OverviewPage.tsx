@@ -11,7 +11,7 @@ import { Heading } from '../components/Heading';
 import { InNamespace } from '../components/NamespaceTag';
 import { pathIn } from '../components/paths';
 import { RoleTag } from '../components/RoleTag';
-import { plain } from '../components/text';
+import { plain, withPort } from '../components/text';
 import { useTranslation } from '../i18n';
 import './overview/overview.css';
 import { Panel } from './overview/Panel';
@@ -80,7 +80,7 @@ export default function OverviewPage() {
           <ul className="nodes">
             {slow.map((one) => (
               <li key={`${one.ip}:${one.port} ${one.agent}`}>
-                <span className="address">{plain(`${one.ip}:${one.port}`)}</span>
+                <span className="address">{withPort(one)}</span>
                 <span>{plain(one.app)}</span>
                 <span className="muted">{plain(one.agent)}</span>
               </li>

@@ -15,7 +15,7 @@ import { unlessChanged } from '../../api/versions';
 import { useSession } from '../../app/session';
 import { DataTable, type Sorting } from '../../components/DataTable';
 import { Metadata } from '../../components/Metadata';
-import { plain } from '../../components/text';
+import { plain, withPort } from '../../components/text';
 import { useAction } from '../../components/useAction';
 import { useConfirm } from '../../components/useConfirm';
 import { useTranslation } from '../../i18n';
@@ -36,8 +36,6 @@ interface Props {
 
 /** No event tells of a heartbeat or a check. */
 const POLL_MILLIS = 5_000;
-
-const nameOf = ({ ip, port }: Instance) => plain(`${ip}:${port}`);
 
 /** The instances of one cluster of a service. */
 export function ClusterSection({ place, service, cluster, filter, unconfirmed }: Props) {
@@ -80,7 +78,7 @@ export function ClusterSection({ place, service, cluster, filter, unconfirmed }:
       return;
     }
     confirm({
-      title: t('Switch off {name}?', { name: nameOf(instance) }),
+      title: t('Switch off {name}?', { name: withPort(instance) }),
       effect: <LastInstance place={place} />,
       button: 'Switch off',
       done,
@@ -89,7 +87,7 @@ export function ClusterSection({ place, service, cluster, filter, unconfirmed }:
   };
   const reset = (instance: Instance) =>
     confirm({
-      title: t('Reset the overrides of {name}?', { name: nameOf(instance) }),
+      title: t('Reset the overrides of {name}?', { name: withPort(instance) }),
       effect: t('Clients get the instance as it has registered itself, also if it is switched off now.'),
       button: 'Reset',
       done: 'Saved',
@@ -97,7 +95,7 @@ export function ClusterSection({ place, service, cluster, filter, unconfirmed }:
     });
   const remove = (instance: Instance) =>
     confirm({
-      title: t('Delete {name}?', { name: nameOf(instance) }),
+      title: t('Delete {name}?', { name: withPort(instance) }),
       // A removed link may leave persistent copies behind, so they can be deleted.
       effect: (
         <>

@@ -7,7 +7,7 @@ import { DataTable } from '../../components/DataTable';
 import { UnseenNodes } from '../../components/Departures';
 import { configPath } from '../../components/paths';
 import { SearchField } from '../../components/SearchField';
-import { plain } from '../../components/text';
+import { plain, withPort } from '../../components/text';
 import { clock, span } from '../../components/time';
 import { useUrlState } from '../../components/useUrlState';
 import { useTranslation, type Text } from '../../i18n';
@@ -93,7 +93,7 @@ export function EventsTab({ place }: { place: ServiceKey }) {
           },
           {
             title: t('Address'),
-            render: (_, one) => <span className="address">{plain(`${one.ip}:${one.port}`)}</span>,
+            render: (_, one) => <span className="address">{withPort(one)}</span>,
           },
           {
             title: t('Event'),

@@ -1,5 +1,6 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { Badge } from 'antd';
+import { addressOf } from '../../api/address';
 import { searchInstances, type FoundInstance } from '../../api/services';
 import { DataTable, type Paging } from '../../components/DataTable';
 import { Name } from '../../components/Name';
@@ -14,8 +15,6 @@ interface Props {
   paging: Paging;
   onPage: (paging: Paging) => void;
 }
-
-const addressOf = ({ ip, port }: FoundInstance) => `${ip}:${port}`;
 
 const pathOf = (one: FoundInstance) => `${servicePath(one)}&address=${encodeURIComponent(addressOf(one))}`;
 

@@ -1,4 +1,5 @@
 import { Alert } from 'antd';
+import { addressOf } from '../../api/address';
 import type { GoneInstance, Search } from '../../api/services';
 import { DataTable, type Query } from '../../components/DataTable';
 import { Name } from '../../components/Name';
@@ -7,8 +8,6 @@ import { plain } from '../../components/text';
 import { clock } from '../../components/time';
 import { useTranslation } from '../../i18n';
 import { reasonInWords } from './reasons';
-
-const addressOf = ({ ip, port }: GoneInstance) => `${ip}:${port}`;
 
 const eventsPath = (one: GoneInstance) =>
   `${servicePath(one)}&tab=events&address=${encodeURIComponent(addressOf(one))}`;

@@ -6,7 +6,7 @@ import { FormDialog } from '../../components/FormDialog';
 import { fromRows, MetadataField, toRows, type Row } from '../../components/Metadata';
 import { InNamespace } from '../../components/NamespaceTag';
 import { NumberField } from '../../components/NumberField';
-import { plain } from '../../components/text';
+import { withPort } from '../../components/text';
 import { useTranslation } from '../../i18n';
 
 interface Values {
@@ -46,7 +46,7 @@ export function InstanceDialog({ place, instance: opened, onClose }: Props) {
   };
   return (
     <FormDialog<Values>
-      title={<InNamespace>{plain(`${instance.ip}:${instance.port}`)}</InNamespace>}
+      title={<InNamespace>{withPort(instance)}</InNamespace>}
       button="Save"
       done="Saved"
       initialValues={{ weight: String(instance.weight), enabled: instance.enabled, metadata: rows }}

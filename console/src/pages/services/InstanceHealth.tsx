@@ -2,7 +2,7 @@ import { Badge } from 'antd';
 import type { Unconfirmed } from '../../api/services';
 import type { Instance } from '../../api/types';
 import { useFreshness } from '../../app/freshness';
-import { plain } from '../../components/text';
+import { withPort } from '../../components/text';
 import { clock } from '../../components/time';
 import { useTranslation, type Text } from '../../i18n';
 import { CopyTag, originOf } from './copies';
@@ -29,7 +29,7 @@ export function InstanceHealth({ instance, lost }: Props) {
   const { ip, port, healthy, check, unhealthySince } = instance;
   const { noLeaderSince } = useFreshness();
   const origin = originOf(instance);
-  const address = <span className="address">{plain(`${ip}:${port}`)}</span>;
+  const address = <span className="address">{withPort({ ip, port })}</span>;
   const cause =
     origin !== '' && check === 'SELF_REPORTED'
       ? t('A copy gets its health from the original. Check the original on {origin}.', { origin })

@@ -1,8 +1,8 @@
 import { Form, Input } from 'antd';
 import { useRef } from 'react';
+import { addressOf } from '../../api/address';
 import {
   addPersistentInstance,
-  addressOf,
   defaultCluster,
   searchInstances,
   serviceSubject,
@@ -40,7 +40,7 @@ export function NewInstanceDialog({ service, onClose }: { service: ServiceDetail
     await addPersistentInstance(seen, instance, Number(values.weight), fromRows(values.metadata));
   };
   const isUsedAt = (ip: string) => async (port: string) => {
-    const { pageItems } = await searchInstances({ address: addressOf(ip, port) });
+    const { pageItems } = await searchInstances({ address: addressOf({ ip, port }) });
     const names = ['namespaceId', 'groupName', 'serviceName'] as const;
     return pageItems.some((one) => one.ip === ip && names.every((name) => one[name] === seen[name]));
   };

@@ -4,7 +4,7 @@ import { listSubscribers } from '../../api/services';
 import type { ServiceKey, Subscriber } from '../../api/types';
 import { DataTable } from '../../components/DataTable';
 import { Name } from '../../components/Name';
-import { plain } from '../../components/text';
+import { plain, withPort } from '../../components/text';
 import { useTranslation } from '../../i18n';
 
 /** No event tells that a client has subscribed. */
@@ -31,7 +31,7 @@ export function SubscribersTab({ place }: { place: ServiceKey }) {
         { title: t('Application'), render: (_, one) => <Name text={one.appName ?? ''} /> },
         {
           title: t('Address'),
-          render: (_, one) => <span className="address">{plain(`${one.ip}:${one.port}`)}</span>,
+          render: (_, one) => <span className="address">{withPort(one)}</span>,
         },
         { title: t('Version'), responsive: ['sm'], render: (_, one) => plain(one.agent ?? '') },
       ]}
