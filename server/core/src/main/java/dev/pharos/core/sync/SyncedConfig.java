@@ -7,8 +7,23 @@ import dev.pharos.core.model.ConfigKey;
  *
  * @param md5 the md5 of the content, or an empty string if the configuration did not exist
  * @param request the change request in which the sync has proposed another content, or 0
+ * @param version the number of changes of {@code md5}. A pull counts until this number changes.
  */
-public record SyncedConfig(ConfigKey key, String md5, long request) {
+public record SyncedConfig(ConfigKey key, String md5, long request, long version) {
+    /** Returns the state of a configuration without a record. */
+    public static SyncedConfig none(ConfigKey key) {
+        return new SyncedConfig(key, "", 0, 0);
+    }
+
+    /** Returns the state after a sync that has left this content. */
+    public SyncedConfig withContent(String newMd5) {
+        return new SyncedConfig(key, newMd5, 0, newMd5.equals(md5) ? version : version + 1);
+    }
+
+    public SyncedConfig withRequest(long id) {
+        return new SyncedConfig(key, md5, id, version);
+    }
+
     /** Returns whether this state is the same as having no record. */
     boolean isEmpty() {
         return md5.isEmpty() && request == 0;

@@ -27,10 +27,11 @@ public record SyncEndpoints(SyncService syncs) implements Endpoints {
      *
      * @param md5 empty if the configuration did not exist
      * @param request the unfinished change request of the sync, or 0
+     * @param version the number of changes of the md5
      */
-    public record Synced(@JsonUnwrapped ConfigName name, String md5, long request) {
+    public record Synced(@JsonUnwrapped ConfigName name, String md5, long request, long version) {
         public static Synced of(SyncedConfig one) {
-            return new Synced(ConfigName.of(one.key()), one.md5(), one.request());
+            return new Synced(ConfigName.of(one.key()), one.md5(), one.request(), one.version());
         }
     }
 
@@ -68,7 +69,7 @@ public record SyncEndpoints(SyncService syncs) implements Endpoints {
                                                         one.text("groupName", ""),
                                                         one.text("dataId", "")),
                                                 one.text("md5", ""),
-                                                one.number("request", 0)))
+                                                one.number("request", 0), one.number("version", 0)))
                         .toList();
         syncs.record(r.caller(), namespace, configs);
     }

@@ -69,9 +69,9 @@ import picocli.CommandLine.Parameters;
 final class ConfigSyncCli implements Callable<Integer> {
 
     private static final Phrase DRIFTED =
-            new Phrase("changed on the node, but not by a recorded sync: {name}");
+            new Phrase("changed on the node since the last sync, or never synced: {name}");
     private static final Phrase UNCHECKED_SECRET =
-            new Phrase("may have changed on the node, because no sync records a secret: {name}");
+            new Phrase("{name} is a secret, so Pharos cannot tell whether it has changed on the node");
 
     @Mixin private NodeCommand command = new NodeCommand();
     @Mixin private ContentFile content = new ContentFile();
@@ -224,8 +224,8 @@ final class ConfigSyncCli implements Callable<Integer> {
                 .map(
                         first ->
                                 new Phrase(
-                                                "the sync could undo changes on the node; see above (to keep"
- + " a change, copy it into the folder; to undo it,"
+                                                "the sync could undo changes on the node; see above (copy"
+ + " each change that must stay into the folder, and then"
  + " add --overwrite {name})")
                                         .with("name", Words.quoted(Words.name(first))));
     }
@@ -236,6 +236,7 @@ final class ConfigSyncCli implements Callable<Integer> {
         String note = "Sync " + root.toAbsolutePath().normalize().getFileName();
         if (plan.edits().isEmpty() || apply.onlyShows()) {
             if (!apply.onlyShows()) {
+                withdrawRequest(last);
                 record(plan, last, 0);
             }
             return apply.make(command, last.namespace(), plan.edits(), forced, note, shown);
@@ -249,22 +250,48 @@ final class ConfigSyncCli implements Callable<Integer> {
         }
         Optional<RequestSummary> made =
                 apply.submit(command, last.namespace(), plan.edits(), forced, note);
+        if (apply.applies()) {
+            withdrawRequest(last);
+        }
         record(plan, last, apply.applies() ? 0 : made.orElseThrow().id());
         return apply.report(command, made, shown);
+    }
+
+    private Optional<RequestDetail> earlierRequest(LastSync last) throws IOException {
+        Optional<Long> id = last.request(matching(excluded).negate());
+        return id.isEmpty() ? Optional.empty() : command.ops().findRequest(id.get());
+    }
+
+    /** Withdraws the unfinished request of an earlier sync, because the folder no longer asks for it. */
+    private void withdrawRequest(LastSync last) throws IOException {
+        Optional<RequestDetail> earlier = earlierRequest(last);
+        if (earlier.isEmpty()) {
+            return;
+        }
+        RequestSummary summary = earlier.get().summary();
+        boolean mayWithdraw =
+                summary.operations().contains(RequestService.Operation.WITHDRAW)
+                        && earlier.get().keys().stream().noneMatch(matching(excluded));
+        if (mayWithdraw) {
+            var _ = command.ops().step("POST", "withdraw", summary.id(), Map.of());
+        }
+        Phrase message =
+                mayWithdraw
+                        ? new Phrase("withdrew request {id} of the last sync, because it is outdated")
+                        : new Phrase("pharos: warning: request {id} of the last sync is outdated, but"
+                                + " still open; ask its author to withdraw it");
+        command.note(message.with("id", summary.id()));
     }
 
     /** Returns the unfinished request of an earlier sync, after bringing it up to date. */
     private Optional<RequestSummary> reuseRequest(
             SyncPlan plan, LastSync last, Map<String, String> forced, String note)
             throws IOException {
-        Predicate<ConfigKey> isSelected = matching(excluded).negate();
-        Optional<Long> id = last.request(isSelected);
-        Optional<RequestDetail> earlier =
-                id.isEmpty() ? Optional.empty() : command.ops().findRequest(id.get());
+        Optional<RequestDetail> earlier = earlierRequest(last);
         if (earlier.isEmpty()) {
             return Optional.empty();
         }
-        SyncRequest request = new SyncRequest(earlier.get(), plan, isSelected);
+        SyncRequest request = new SyncRequest(earlier.get(), plan, matching(excluded).negate());
         RequestSummary summary = earlier.get().summary();
         if (request.isCurrent()) {
             command.line(
@@ -291,16 +318,14 @@ final class ConfigSyncCli implements Callable<Integer> {
 
     /** A failure is only a warning, because the changes are already made. */
     private void record(SyncPlan plan, LastSync last, long request) {
-        List<ConfigKey> recorded =
-                last.records().keySet().stream().filter(matching(excluded).negate()).toList();
         try {
-            last.replace(command.ops(), plan.records(request, recorded));
+            last.record(command.ops(), plan.records(last, request, matching(excluded).negate()));
         } catch (IOException e) {
             command.note(
                     new Phrase(
-                                    "pharos: warning: this sync was not recorded, so"
-                                            + " the next sync may take its changes for drift; run"
-                                            + " the command again: {reason}")
+                                    "pharos: warning: this sync was not recorded, so the next sync may"
+ + " report its changes as drift, or open a second request:"
+ + " {reason}")
                             .with("reason", Phrase.messageOf(e)));
         }
     }

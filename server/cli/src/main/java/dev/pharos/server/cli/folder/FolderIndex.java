@@ -36,9 +36,9 @@ public final class FolderIndex {
     /**
      * The version of a configuration that a pull has read.
      *
-     * @param synced the md5 that the last sync before that pull had recorded
+     * @param syncVersion the version of the sync record at the time of the pull
      */
-    record Pulled(String md5, String synced) {}
+    record Pulled(String md5, long syncVersion) {}
 
     private FolderIndex() {}
 
@@ -100,12 +100,13 @@ public final class FolderIndex {
     Optional<Pulled> pulled(ConfigKey key) {
         return entry(PULLED + Words.name(key))
                 .filter(_ -> namespace().equals(Optional.of(key.namespace())))
+                .filter(text -> text.matches("\\w*/\\d{1,18}"))
                 .map(text -> text.split("/", -1))
-                .map(parts -> new Pulled(parts[0], parts[parts.length - 1]));
+                .map(parts -> new Pulled(parts[0], Long.parseLong(parts[1])));
     }
 
     void addPulled(ConfigKey key, Pulled version) {
-        entries.setProperty(PULLED + Words.name(key), version.md5() + "/" + version.synced());
+        entries.setProperty(PULLED + Words.name(key), version.md5() + "/" + version.syncVersion());
     }
 
     boolean isEncrypted(ConfigKey key) {

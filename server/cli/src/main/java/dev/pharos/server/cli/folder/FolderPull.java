@@ -105,15 +105,13 @@ public record FolderPull(
         files.forEach(
                 (key, file) -> {
                     ConfigContent content = stored.get(key);
-                    if (content != null || !removesStale) {
-                        String md5 = LastSync.md5(key, Optional.ofNullable(content));
-                        index.addPulled(
-                                key,
-                                new FolderIndex.Pulled(md5, key.isCipher() ? "" : last.md5(key)));
-                    }
                     if (content != null) {
+                        String md5 = LastSync.md5(key, Optional.of(content));
+                        index.addPulled(key, new FolderIndex.Pulled(md5, last.of(key).version()));
                         index.add(key, content.type(), !content.encryptedKey().isEmpty(), file);
                     } else if (!removesStale) {
+                        // The deletion has not reached the folder, so it remains drift.
+                        old.pulled(key).ifPresent(pulled -> index.addPulled(key, pulled));
                         index.add(key, old.typeOfNew(key), old.isEncrypted(key), file);
                     }
                 });

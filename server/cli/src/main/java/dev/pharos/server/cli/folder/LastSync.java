@@ -25,7 +25,7 @@ import java.util.function.Predicate;
 public record LastSync(Namespace namespace, SortedMap<ConfigKey, SyncedConfig> records) {
     private static final String PATH = "/config/sync";
 
-    /** Stands for the md5 of a secret, with which a reader could check guesses of the content. */
+    /** Replaces the md5 of a secret, because an md5 lets a reader test guesses of the content. */
     private static final String SECRET = "secret";
 
     /** This many records fit into one request. */
@@ -38,9 +38,9 @@ public record LastSync(Namespace namespace, SortedMap<ConfigKey, SyncedConfig> r
                         .map(data -> data.list("configs", Synced.class))
                         .orElse(List.of())) {
             ConfigKey key = one.name().in(namespace);
-            // After a change request, the node reports the real md5. A pull would write it to Git.
+            // After a published change request, the node reports the real md5 of a secret.
             String md5 = key.isCipher() && !one.md5().equals(NO_MD5) ? SECRET : one.md5();
-            records.put(key, new SyncedConfig(key, md5, one.request()));
+            records.put(key, new SyncedConfig(key, md5, one.request(), one.version()));
         }
         return new LastSync(namespace, records);
     }
@@ -51,8 +51,8 @@ public record LastSync(Namespace namespace, SortedMap<ConfigKey, SyncedConfig> r
                 .orElse(NO_MD5);
     }
 
-    String md5(ConfigKey key) {
-        return records.containsKey(key) ? records.get(key).md5() : NO_MD5;
+    SyncedConfig of(ConfigKey key) {
+        return records.getOrDefault(key, SyncedConfig.none(key));
     }
 
     /** Returns whether a configuration has drifted. An existing secret always counts as drifted. */
@@ -62,9 +62,9 @@ public record LastSync(Namespace namespace, SortedMap<ConfigKey, SyncedConfig> r
         // go unnoticed.
         Optional<String> pulled =
                 index.pulled(key)
-                        .filter(one -> one.synced().equals(md5(key)))
+                        .filter(one -> one.syncVersion() == of(key).version())
                         .map(FolderIndex.Pulled::md5);
-        return !found.equals(pulled.orElse(md5(key)));
+        return !found.equals(pulled.orElse(of(key).md5()));
     }
 
     /**
@@ -77,16 +77,11 @@ public record LastSync(Namespace namespace, SortedMap<ConfigKey, SyncedConfig> r
                 .max(Long::compare);
     }
 
-    /** Sends the records that differ from the last sync. */
-    public void replace(OpsClient ops, List<SyncedConfig> now) throws IOException {
-        List<Synced> changed =
-                now.stream()
-                        .filter(one -> !one.equals(records.get(one.key())))
-                        .map(Synced::of)
-                        .toList();
-        for (int from = 0; from < changed.size(); from += BATCH) {
-            var part =
-                    new SyncRecords(changed.subList(from, Math.min(from + BATCH, changed.size())));
+    /** Sends all records, because only the node knows which of them it has stored. */
+    public void record(OpsClient ops, List<SyncedConfig> now) throws IOException {
+        List<Synced> all = now.stream().map(Synced::of).toList();
+        for (int from = 0; from < all.size(); from += BATCH) {
+            var part = new SyncRecords(all.subList(from, Math.min(from + BATCH, all.size())));
             ops.post(PATH, query(namespace), part, "config sync DIR");
         }
     }

@@ -1,5 +1,6 @@
 package dev.pharos.server.cli.folder;
 
+import java.util.function.Predicate;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.core.config.ConfigContent;
@@ -158,25 +159,22 @@ public final class SyncPlan {
      * Returns the records for the next sync.
      *
      * @param request the change request that proposes this plan, or 0 if the plan is published
-     * @param recorded the configurations of this sync that have a record
+     * @param isSelected whether a configuration belongs to this sync
      */
-    public List<SyncedConfig> records(long request, List<ConfigKey> recorded) {
+    public List<SyncedConfig> records(LastSync last, long request, Predicate<ConfigKey> isSelected) {
         Map<ConfigKey, SyncedConfig> all = new TreeMap<>();
-        Stream.concat(
-                        folder.files().keySet().stream(),
-                        recorded.stream().filter(key -> !stored.containsKey(key)))
-                .forEach(
-                        key ->
-                                all.put(
-                                        key,
-                                        new SyncedConfig(
-                                                key,
-                                                LastSync.md5(
-                                                        key, Optional.ofNullable(stored.get(key))),
-                                                0)));
+        for (SyncedConfig one : last.records().values()) {
+            if (isSelected.test(one.key())) {
+                all.put(one.key(), stored.containsKey(one.key()) ? one.withRequest(0) : one.withContent(ConfigContent.NO_MD5));
+            }
+        }
+        for (ConfigKey key : folder.files().keySet()) {
+            all.put(key, last.of(key).withContent(LastSync.md5(key, Optional.ofNullable(stored.get(key)))));
+        }
         for (Difference one : differences) {
-            String md5 = LastSync.md5(one.key(), request == 0 ? one.after() : one.before());
-            all.put(one.key(), new SyncedConfig(one.key(), md5, request));
+            // Only a publication advances a record, because a request can still be withdrawn.
+            SyncedConfig old = last.of(one.key());
+            all.put(one.key(), request == 0 ? old.withContent(LastSync.md5(one.key(), one.after())) : old.withRequest(request));
         }
         return List.copyOf(all.values());
     }

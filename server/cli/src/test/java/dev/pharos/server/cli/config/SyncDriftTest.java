@@ -102,6 +102,51 @@ final class SyncDriftTest {
     }
 
     @Test
+    void aWithdrawnRequestLeavesAChangeOnTheNodeAsDrift() throws IOException {
+        Path root = pulled("withdrawn");
+        at.publish("withdrawn", "g", "a", "repaired");
+        Result made = sync(root, "--request Git --overwrite g/a --json").exits(0);
+        at.as("ann", "request withdraw %", idIn(made)).exits(0);
+
+        sync(root, "--apply").exits(2);
+    }
+
+    @Test
+    void aRevertedCommitWithdrawsItsRequest() throws IOException {
+        Path root = pulled("reverted");
+        Files.writeString(root.resolve("g/a"), "wrong");
+        String id = request(root);
+        Files.writeString(root.resolve("g/a"), "pulled");
+
+        assertThat(sync(root, "--request Git").exits(0).err()).contains("withdrew request " + id);
+        at.as("ann", "request publish %", id).exits(2);
+    }
+
+    @Test
+    void anOldPullDoesNotCountAgainAfterARevert() throws IOException {
+        Path root = pulled("again");
+        sync(root, "--apply").exits(0);
+        at.publish("again", "g", "a", "repaired");
+        at.as("ann", "config pull % --overwrite", root).exits(0);
+        sync(root, "--apply").exits(0);
+        Files.writeString(root.resolve("g/a"), "pulled");
+        sync(root, "--apply").exits(0);
+
+        at.publish("again", "g", "a", "repaired");
+        sync(root, "--drift").exits(1);
+    }
+
+    @Test
+    void aPullThatKeepsAFileHidesNoDeletion() throws IOException {
+        at.publish("deleted", "g", "stays", "1");
+        Path root = pulled("deleted");
+        at.as("ann", "config remove a --group g --namespace deleted").exits(0);
+        at.as("ann", "config pull %", root).exits(0);
+
+        assertThat(sync(root, "--drift").exits(1).out()).contains("g/a");
+    }
+
+    @Test
     void theIndexOfAFolderHasNoChecksumOfASecret() throws IOException {
         Path root = pulled("hidden");
         Files.writeString(root.resolve("g/cipher-db"), "hunter2");
@@ -125,7 +170,10 @@ final class SyncDriftTest {
     }
 
     private String request(Path root) {
-        Result made = sync(root, "--request Git --json").exits(0);
+        return idIn(sync(root, "--request Git --json").exits(0));
+    }
+
+    private static String idIn(Result made) {
         return made.json().object("request").orElseThrow().text("id", "");
     }
 

@@ -196,7 +196,8 @@ final class OpsSchemasTest {
         call("POST /config/remove", "ids=" + idOf("clone"));
         String synced =
                 """
-                {"configs": [{"groupName": "G", "dataId": "a", "md5": "secret", "request": 0}]}""";
+                {"configs": [{"groupName": "G", "dataId": "a", "md5": "secret",
+                  "request": 0, "version": 1}]}""";
         callWithJson("POST /config/sync", "", synced);
         call("GET /config/sync", "");
     }

@@ -1,5 +1,7 @@
 package dev.pharos.server.service.sync;
 
+import java.util.IdentityHashMap;
+import java.util.ArrayList;
 import dev.pharos.core.access.Action;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.memory.ImmutableTreeMap;
@@ -42,39 +44,31 @@ public record SyncService(
      * Only an unfinished change request keeps its id.
      */
     public List<SyncedConfig> last(Caller caller, Namespace namespace) {
-        // The namespace stays comparable without a leader, so a failed barrier is no error.
+        // Ignores a failed barrier, so that a preview also works without a leader.
         StageFailures.await(writer.log().barrier().exceptionally(_ -> null));
         records.requireCaughtUp();
         Map<Long, ChangeRequest> requests = new HashMap<>();
         guard.log().requests().forEach(request -> requests.put(request.id(), request));
-        Map<Long, Map<ConfigKey, String>> proposed = new HashMap<>();
-        return records.view().values().stream()
-                .filter(one -> one.key().namespace().equals(namespace))
-                .filter(one -> writer.access().permits(caller, Action.READ, Resource.of(one.key())))
-                .map(
-                        one ->
-                                Optional.ofNullable(requests.get(one.request()))
-                                        .map(
-                                                request ->
-                                                        after(
-                                                                one,
-                                                                request,
-                                                                proposed.computeIfAbsent(
-                                                                        request.id(),
-                                                                        _ ->
-                                                                                proposedMd5s(
-                                                                                        request))))
-                                        .orElse(new SyncedConfig(one.key(), one.md5(), 0)))
-                .toList();
+        Map<ChangeRequest, Map<ConfigKey, String>> proposed = new IdentityHashMap<>();
+        List<SyncedConfig> found = new ArrayList<>();
+        for (SyncedConfig one : records.view().values()) {
+            if (one.key().namespace().equals(namespace)
+                    && writer.access().permits(caller, Action.READ, Resource.of(one.key()))) {
+                ChangeRequest request = requests.get(one.request());
+                found.add(request == null ? one.withRequest(0)
+                        : after(one, request, proposed.computeIfAbsent(request, SyncService::proposedMd5s)));
+            }
+        }
+        return found;
     }
 
     private static SyncedConfig after(
             SyncedConfig one, ChangeRequest request, Map<ConfigKey, String> proposed) {
         return switch (request.status()) {
             case OPEN, APPROVED, REJECTED, PUBLISHING -> one;
-            case WITHDRAWN -> new SyncedConfig(one.key(), one.md5(), 0);
+            case WITHDRAWN -> one.withRequest(0);
             case PUBLISHED, ROLLED_BACK ->
-                    new SyncedConfig(one.key(), proposed.getOrDefault(one.key(), one.md5()), 0);
+                    one.withContent(proposed.getOrDefault(one.key(), one.md5()));
         };
     }
 
@@ -95,9 +89,14 @@ public record SyncService(
             FaultException.throwIfPresent(rules.validator().key(one.key()));
             FaultException.requireAtMost("md5", one.md5().length(), MD5_LENGTH);
         }
-        if (!configs.isEmpty()) {
+        var stored = records.view();
+        List<SyncedConfig> changed =
+                configs.stream()
+                        .filter(one -> !one.equals(stored.get(one.key()).orElse(SyncedConfig.none(one.key()))))
+                        .toList();
+        if (!changed.isEmpty()) {
             StageFailures.await(
-                    writer.append(guard.requireLogin(caller, namespace), new SyncCommand(configs)));
+                    writer.append(guard.requireLogin(caller, namespace), new SyncCommand(changed)));
         }
     }
 }
