@@ -104,7 +104,8 @@ final class ArchiveReader {
     private Contents contents() {
         Optional<String> second = outermost(ArchiveMetadata.FILE);
         if (second.isPresent()) {
-            readListed(folder(second.get()), ArchiveMetadata.read(takeMetadata(second.get())));
+            String list = takeMetadata(second.get());
+readListed(folder(second.get()), ArchiveMetadata.read(list), list.contains(ConfigArchive.COMPLETE));
             outermost(ConfigArchive.APPLICATIONS).ifPresent(files::remove);
             ignoreAdded();
             for (String name : files.keySet()) {
@@ -185,7 +186,7 @@ final class ArchiveReader {
         }
     }
 
-    private void readListed(String folder, List<Map<String, String>> items) {
+    private void readListed(String folder, List<Map<String, String>> items, boolean isComplete) {
         // Match all exact file names first, and only then similar names. Otherwise the
         // configuration A.yaml could take the file a.yaml, which belongs to the configuration
         // a.yaml.
@@ -208,7 +209,7 @@ final class ArchiveReader {
                         new Phrase("it is listed in {file}, but the zip has no file for it")
                                 .with("file", ArchiveMetadata.FILE));
             }
-            found.forEach(file -> add(file, item, true));
+            found.forEach(file -> add(file, item, isComplete));
         }
     }
 
@@ -264,7 +265,7 @@ final class ArchiveReader {
         }
     }
 
-    private void add(PackedFile file, Map<String, String> item, boolean hasMetadata) {
+    private void add(PackedFile file, Map<String, String> item, boolean isComplete) {
         try {
             String word = item.getOrDefault("type", "");
             entries.add(
@@ -275,7 +276,7 @@ final class ArchiveReader {
                             ConfigTypes.ofWord(word).orElse(word.strip()),
                             item.getOrDefault("encryptedDataKey", ""),
                             metadata(name -> Optional.ofNullable(item.get(name))),
-                            hasMetadata));
+                            isComplete));
             if (!word.isBlank() && ConfigTypes.ofWord(word).isEmpty()) {
                 remark(
                         Kind.CONVERTED,

@@ -25,6 +25,9 @@ import java.util.zip.ZipOutputStream;
  */
 public record ConfigArchive(
         List<Configuration> configs, List<GrayName> leftOut, boolean isSecondForm) {
+    /** Marks an export of Pharos. An export of Nacos has no tags, so an absent field means nothing. */
+    static final String COMPLETE = "# This list is complete: an absent field is empty.";
+
     static final String APPLICATIONS = ".meta.yml";
 
     /**
@@ -62,6 +65,7 @@ public record ConfigArchive(
                 for (Configuration config : configs) {
                     zip.write(ArchiveMetadata.item(members(config)).getBytes(UTF_8));
                 }
+                zip.write((COMPLETE + "\n").getBytes(UTF_8));
             } else if (!applications().isEmpty()) {
                 add(zip, APPLICATIONS, applications());
             }

@@ -180,6 +180,23 @@ final class CompareSearchPreviewTest {
     }
 
     @Test
+    void anExportOfNacosClearsNoTags() throws Exception {
+        post("/v3/console/core/namespace", "namespaceName=n&customNamespaceId=tagged");
+        publish("tagged", "a", "old", "&configTags=kept");
+        ByteArrayOutputStream export = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(export)) {
+            zip.putNextEntry(new ZipEntry("G/a"));
+            zip.write('2');
+            zip.putNextEntry(new ZipEntry(".metadata.yml"));
+            zip.write("metadata: [{group: G, dataId: a, type: text}]".getBytes(UTF_8));
+        }
+
+        node.upload(admin, "/v3/console/ops/config/import?namespaceId=tagged&policy=OVERWRITE", export.toByteArray());
+
+        assertThat(ask(admin, "list?namespaceId=tagged&configTags=kept&content=2").body()).contains("\"dataId\":\"a\"");
+    }
+
+    @Test
     void confirmsNoContentToAUserWhoMayOnlyWrite() throws Exception {
         post("/v3/console/core/namespace", "namespaceName=n&customNamespaceId=blind");
         publish("blind", "same", "1", "");

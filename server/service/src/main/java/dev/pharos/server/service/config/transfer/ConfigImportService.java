@@ -57,7 +57,7 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
      * @param type the content type, or an empty string if not given. A new configuration then gets
      *     the type that its file extension suggests.
      * @param encryptedKey the encrypted data key, or an empty string if not given
-     * @param hasMetadata whether the source records the metadata, so that an absent field is empty
+     * @param isComplete whether the source records all metadata, so that an absent field is empty
      */
     public record Entry(
             String group,
@@ -66,7 +66,7 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
             String type,
             String encryptedKey,
             ConfigMetadata metadata,
-            boolean hasMetadata) {
+            boolean isComplete) {
         /**
          * Creates an entry that copies an existing configuration to the given group and data id.
          */
@@ -472,7 +472,7 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
                 Optional.of(configs.internal().copied(key(target, entry), entry.text())),
                 Optional.of(entry.type()).filter(type -> !type.isEmpty()),
                 Optional.of(entry.encryptedKey()).filter(dataKey -> !dataKey.isEmpty()),
-                entry.hasMetadata() && !target.followsNacos()
+                entry.isComplete() && !target.followsNacos()
                         ? clearingAbsent(entry.metadata(), key(target, entry))
                         : entry.metadata(),
                 target.policy() == ImportPolicy.OVERWRITE
