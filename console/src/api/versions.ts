@@ -33,7 +33,7 @@ export class ChangedError extends Error {
   }
 }
 
-export const isChanged = (error: unknown): boolean =>
+export const isConflict = (error: unknown): boolean =>
   error instanceof ChangedError ||
   (error instanceof ApiError && (error.coded?.code === 'changed' || error.coded?.code === 'conflict'));
 
@@ -51,7 +51,7 @@ export async function unlessChanged<T, R>(
   try {
     return await write(seen);
   } catch (error) {
-    if (!isChanged(error)) throw error;
+    if (!isConflict(error)) throw error;
     const now = await read().catch(() => Promise.reject(error as Error));
     if (now !== null) onChange?.(now);
     throw new ChangedError(describe(seen), now === null ? null : describe(now), names);

@@ -1,7 +1,7 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { App } from 'antd';
 import { lazy, Suspense, useCallback } from 'react';
-import { ChangedError, isChanged } from '../../api/versions';
+import { ChangedError, isConflict } from '../../api/versions';
 import { useTranslation } from '../../i18n';
 
 const Difference = lazy(() => import('./Difference'));
@@ -13,7 +13,7 @@ export function useShowChange(): (error: unknown) => boolean {
   const { t } = useTranslation();
   return useCallback(
     (error) => {
-      if (!isChanged(error)) return false;
+      if (!isConflict(error)) return false;
       void queries.invalidateQueries();
       modal.warning({
         title: t('Nothing was saved'),

@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { useNavigate } from 'react-router';
 import { baseOf, publish, readStored, releaseGray, releaseToTag } from '../../api/configs';
 import type { ConfigFields, ConfigKey, StoredConfig } from '../../api/types';
-import { isChanged as isRefusedAsChanged } from '../../api/versions';
+import { isConflict } from '../../api/versions';
 import { needsApproval, useScope, useSession } from '../../app/session';
 import { explain } from '../../components/Failure';
 import { Masked } from '../../components/Masked';
@@ -51,7 +51,7 @@ export function ContentTab({ place, current, grays, digest, onShowGrays }: Props
   const [{ line, gray }, setState] = useUrlState(INITIAL);
   const isGray = gray && !isReviewed && current !== null;
   const isNew = place.dataId === '';
-  const { shown, names, base, stored, isChanged, isOld, change, discard } = useEdits(place, current);
+  const { shown, names, base, stored, isChanged, hasConflict, change, discard } = useEdits(place, current);
   const [preview, setPreview] = useState<Preview | null>(null);
   const [joined, setJoined] = useState<Edited | null>(null);
   const key = isNew ? { ...place, dataId: names.dataId.trim(), groupName: names.groupName.trim() } : place;
@@ -81,7 +81,7 @@ export function ContentTab({ place, current, grays, digest, onShowGrays }: Props
         discard();
         return request;
       } catch (error) {
-        if (!isRefusedAsChanged(error)) throw error;
+        if (!isConflict(error)) throw error;
         await showChange(seen);
         throw new Error('', { cause: error });
       }
@@ -91,7 +91,7 @@ export function ContentTab({ place, current, grays, digest, onShowGrays }: Props
     try {
       await write(seen, audience);
     } catch (error) {
-      if (isRefusedAsChanged(error)) await showChange(seen);
+      if (isConflict(error)) await showChange(seen);
       else void message.error({ content: explain(error, t), duration: 6 });
       return;
     }
@@ -130,7 +130,7 @@ export function ContentTab({ place, current, grays, digest, onShowGrays }: Props
   // A new name may have gray releases without a main version.
   const seenDigest = isNew ? (taken.data?.digest ?? digest) : digest;
   const askPublish = () => {
-    if (isOld) setJoined(edited);
+    if (hasConflict) setJoined(edited);
     else if (canPublish) setPreview({ ...edited, digest: seenDigest, exists: current !== null });
   };
 
@@ -171,7 +171,7 @@ export function ContentTab({ place, current, grays, digest, onShowGrays }: Props
           }
         />
       )}
-      {isOld && !preview && (
+      {hasConflict && !preview && (
         <Alert
           type="warning"
           showIcon

@@ -2,6 +2,7 @@ import { previewClone, readStored, type Cloning, type ImportPolicy } from '../..
 import type { Edit } from '../../api/review';
 import type { ConfigDetail, ConfigKey, StoredConfig } from '../../api/types';
 import type { Translate } from '../../i18n';
+import { placeOf } from '../requests/places';
 import { fieldsOf } from './fields';
 
 /** A configuration to clone, and what its target has now. */
@@ -22,8 +23,12 @@ export async function readClones(cloning: Cloning, sources: ConfigKey[], targets
   // The preview comes first, so that its digest is never newer than the contents that the user sees.
   const preview = await previewClone(cloning, signal);
   const read = (keys: ConfigKey[]) => Promise.all(keys.map(readStored));
-  const [found, existing] = await Promise.all([read(sources), read(targets)]);
-  const clones = targets.flatMap((target, i): Clone[] => {
+  // The server adds the other files of a skill or an MCP server. They keep their names.
+  const added = preview.items.filter((one) => !targets.some((target) => placeOf(target) === placeOf(one)));
+  const addedIn = (namespaceId = '') => added.map(({ groupName, dataId }) => ({ namespaceId, groupName, dataId }));
+  const allTargets = [...targets, ...addedIn(cloning.namespaceId)];
+  const [found, existing] = await Promise.all([read([...sources, ...addedIn(sources[0]?.namespaceId)]), read(allTargets)]);
+  const clones = allTargets.flatMap((target, i): Clone[] => {
     const [from, there] = [found[i], existing[i]];
     return from?.current && there ? [{ source: from.current, sourceDigest: from.digest, target, there }] : [];
   });

@@ -55,7 +55,7 @@ export function useEdits(place: ConfigKey, current: ConfigDetail | null) {
     stored,
     isChanged,
     /** Whether somebody has changed an edited field, or deleted the configuration, since the editing began. */
-    isOld: isDeleted || edited.some((field) => base[field] !== stored[field]),
+    hasConflict: isDeleted || edited.some((field) => base[field] !== stored[field]),
     change,
     discard: () => setDraft(place, undefined),
   };

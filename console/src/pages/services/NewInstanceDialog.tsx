@@ -27,14 +27,15 @@ type Values = CheckValues & { ip: string; port: string; clusterName: string; wei
 export function NewInstanceDialog({ service, onClose }: { service: ServiceDetail; onClose: () => void }) {
   const { t } = useTranslation();
   const [seen, save] = useSeen(service, serviceSubject(service));
-  // If the instance is refused, the next attempt replaces the health check that this dialog has stored.
-  const hasStored = useRef(false);
+  // If the instance is refused, the next attempt starts from the health check that this dialog has stored.
+  const stored = useRef<ServiceDetail>(null);
   const add = async (values: Values) => {
     const clusterName = values.clusterName.trim();
     if (!(clusterName in seen.clusterMap)) {
-      const base = hasStored.current ? { ...seen, digest: undefined } : seen;
+      const base = stored.current ?? seen;
+      stored.current = null;
       await save(() => updateCluster(base, withCheck(defaultCluster(clusterName), values)));
-      hasStored.current = true;
+      stored.current = await serviceSubject(service).read();
     }
     const instance = { ip: values.ip.trim(), port: Number(values.port), clusterName };
     await addPersistentInstance(seen, instance, Number(values.weight), fromRows(values.metadata));

@@ -68,6 +68,11 @@ public record ConfigView(
         return formal.map(main -> SelectedVersion.of(main, revision));
     }
 
+    /** Returns the digest of a configuration that may not exist. */
+    public static String digestOf(Optional<ConfigView> view) {
+        return view.map(ConfigView::digest).orElse(ExpectedVersion.NONE);
+    }
+
     /** Returns the digest for an {@link ExpectedVersion}. It covers the gray releases too. */
     public String digest() {
         return ExpectedVersion.digestOf(

@@ -197,6 +197,12 @@ public final class NamingState {
         return Outcome.of(() -> persistentServices.apply(command));
     }
 
+    /** Returns whether a command deregisters an address without a persistent instance. */
+    public boolean removesNothing(PersistentCommand command) {
+        return command instanceof PersistentCommand.Unpersist(var service, String ip, int port)
+                && persistentServices.persistent(service, ip, port).isEmpty();
+    }
+
     /** Returns whether a command would find its expected version, and changes nothing. */
     public Outcome check(PersistentCommand.IfUnchanged command) {
         return Outcome.of(() -> persistentServices.requireUnchanged(command));

@@ -133,7 +133,7 @@ final class PersistentServices {
                                                 new TreeMap<>(one.metadata()))));
     }
 
-    private Optional<Instance> persistent(ServiceName name, String ip, int port) {
+    Optional<Instance> persistent(ServiceName name, String ip, int port) {
         return Optional.ofNullable(services.get(name))
                 .map(one -> one.persistent.get(ClientId.address(ip, port, false)));
     }

@@ -528,9 +528,4 @@ public final class ConfigStateMachine implements ConfigReplica {
     public Set<Namespace> namespacesInUse() {
         return Set.copyOf(formal.keySet());
     }
-
-    /** Returns the digest of a configuration for an {@link ExpectedVersion}. */
-    public String digest(ConfigKey key) {
-        return view(key).map(ConfigView::digest).orElse(ExpectedVersion.NONE);
-    }
 }

@@ -4,7 +4,7 @@ import dev.pharos.core.command.Outcome;
 import dev.pharos.core.contact.RetentionRule;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.ServiceName;
-import dev.pharos.core.naming.EditedInstance;
+import dev.pharos.core.naming.InstanceWithDigest;
 import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.InstanceOverride;
@@ -225,9 +225,10 @@ public final class NamingStateMachine implements InstanceRecords {
         if (isPast(command)) {
             return state.apply(command);
         }
+        boolean removesNothing = state.removesNothing(command);
         Outcome outcome =
                 publisher.observed(new ChangeSource.Committed(command), () -> state.apply(command));
-        if (outcome.equals(Outcome.DONE)) {
+        if (outcome.equals(Outcome.DONE) && !removesNothing) {
             unhealthySince.record(command, runtime.millis());
             commandListeners.forEach(listener -> listener.accept(command));
         }
@@ -245,7 +246,7 @@ public final class NamingStateMachine implements InstanceRecords {
     }
 
     /** Returns the instances at these addresses with their overrides and digests, at one moment. */
-    public CompletionStage<List<EditedInstance>> edited(
+    public CompletionStage<List<InstanceWithDigest>> edited(
             ServiceName service, List<Instance> instances) {
         return queue.post(
                 () -> {
@@ -254,7 +255,7 @@ public final class NamingStateMachine implements InstanceRecords {
                     return instances.stream()
                             .map(
                                     one ->
-                                            new EditedInstance(
+                                            new InstanceWithDigest(
                                                     view.flatMap(now -> now.find(one.address()))
                                                             .orElse(one),
                                                     Optional.ofNullable(

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.CopyMark;
-import dev.pharos.core.naming.EditedInstance;
+import dev.pharos.core.naming.InstanceWithDigest;
 import dev.pharos.core.naming.HealthCheckState;
 import dev.pharos.core.naming.HeartbeatPolicy;
 import dev.pharos.core.naming.Instance;
@@ -62,7 +62,7 @@ public record InstanceStatus(
 
     static InstanceStatus of(
             ServiceName service,
-            EditedInstance edited,
+            InstanceWithDigest edited,
             Check check,
             Optional<Contact> contact,
             boolean isUnconfirmedCopy) {

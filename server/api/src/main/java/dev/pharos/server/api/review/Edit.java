@@ -124,7 +124,7 @@ public record Edit(
     }
 
     /** Makes the node refuse the edit if the configuration or its source has another digest. */
-    public Edit seeing(Optional<String> base, Optional<String> from) {
+    public Edit expecting(Optional<String> base, Optional<String> from) {
         return new Edit(dataId, groupName, values, source, remove, keep, baseMd5, base, from);
     }
 }

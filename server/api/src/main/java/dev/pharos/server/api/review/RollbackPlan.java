@@ -60,7 +60,7 @@ public record RollbackPlan(
                     step.past().users(),
                     step.hasGray(),
                     edit.basedOn(md5(change.before()))
-                            .seeing(Optional.of(step.digest()), Optional.empty()),
+                            .expecting(Optional.of(step.digest()), Optional.empty()),
                     step.part());
         }
 

@@ -91,7 +91,7 @@ final class ConfigPromoteCli implements Callable<Integer> {
             edits.add(
                     Edit.copy(key, namespaces.from(), pair.source().orElseThrow().md5())
                             .basedOn(base)
-                            .seeing(pair.targetDigest(), pair.sourceDigest()));
+                            .expecting(pair.targetDigest(), pair.sourceDigest()));
             progress.show(edits.size(), pairs.size());
         }
         String from = namespaces.from().id();

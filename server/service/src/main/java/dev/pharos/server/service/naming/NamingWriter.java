@@ -189,24 +189,21 @@ public final class NamingWriter {
      * rights, writes a line to the log file, and records an audit entry.
      */
     public CompletionStage<Void> append(Caller caller, PersistentCommand command) {
-        Supplier<CompletionStage<Void>> appending =
-                () ->
-                        command instanceof PersistentCommand.OfService change
-                                        && !caller.expected().isAny()
-                                ? appendIfUnchanged(caller, change)
-                                : command instanceof Persist persist
-                                        ? persist(caller, persist)
-                                        : append(command, caller.deadline());
-        return commands.append(caller, command, () -> requests.during(caller, command, appending));
+        return commands.append(
+                caller,
+                command,
+                () -> requests.during(caller, command, () -> appendIfUnchanged(caller, command)));
     }
 
-    private CompletionStage<Void> appendIfUnchanged(
-            Caller caller, PersistentCommand.OfService change) {
+    private CompletionStage<Void> appendIfUnchanged(Caller caller, PersistentCommand command) {
+        if (caller.expected().isAny() || !(command instanceof PersistentCommand.OfService change)) {
+            return admit(caller, command, command);
+        }
         var conditional = new PersistentCommand.IfUnchanged(caller.expected(), change);
         return commands.log()
                 .barrier(caller.deadline())
                 .thenCompose(_ -> OutcomeStages.of(stateMachine.check(conditional)))
-                .thenCompose(_ -> append(conditional, caller.deadline()));
+                .thenCompose(_ -> admit(caller, command, conditional));
     }
 
     /**
@@ -235,12 +232,16 @@ public final class NamingWriter {
                 () -> OutcomeStages.of(commands.log().append(command, deadline)));
     }
 
-    private CompletionStage<Void> persist(Caller caller, Persist persist) {
+    /** Appends {@code logged} if there is memory for {@code change}. */
+    private CompletionStage<Void> admit(Caller caller, PersistentCommand change, PersistentCommand logged) {
+        if (!(change instanceof Persist persist)) {
+            return append(logged, caller.deadline());
+        }
         Addition addition = new Addition(persist.bytes(), () -> replaced.of(persist), caller.ip());
         return appendForHost(
                 addition,
                 persist.instance().ip(),
-                () -> OutcomeStages.of(commands.log().append(persist, caller.deadline())));
+                () -> OutcomeStages.of(commands.log().append(logged, caller.deadline())));
     }
 
     private CompletionStage<Void> register(Caller caller, Register register) {

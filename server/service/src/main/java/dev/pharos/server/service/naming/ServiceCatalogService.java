@@ -8,7 +8,7 @@ import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.Resource;
 import dev.pharos.core.model.ServiceName;
-import dev.pharos.core.naming.EditedInstance;
+import dev.pharos.core.naming.InstanceWithDigest;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.InstanceCluster;
 import dev.pharos.core.naming.InstanceOverride;
@@ -186,7 +186,7 @@ public record ServiceCatalogService(
     }
 
     /** Returns instances with their overrides, and with their digests for a later write. */
-    public CompletionStage<List<EditedInstance>> edited(
+    public CompletionStage<List<InstanceWithDigest>> edited(
             Caller caller, ServiceName service, List<Instance> instances) {
         writer.access().requireRead(caller, service);
         return stateMachine.edited(service, instances);

@@ -152,7 +152,7 @@ public record GrayService(ConfigService configs, ApprovedChanges approved, Names
 
     private ConfigView view(Caller caller, ConfigKey key) {
         Optional<ConfigView> view = configs.find(caller, key).map(EncodedValue::value);
-        caller.expected().require(view.map(ConfigView::digest).orElse(ExpectedVersion.NONE), key);
+        caller.expected().require(ConfigView.digestOf(view), key);
         return view.orElseThrow(() -> FaultException.notFound(key));
     }
 

@@ -42,7 +42,7 @@ final class SeenConfigs {
         edits.forEach(edit -> seen.views.computeIfAbsent(edit.key(), stateMachine::view));
         expected.require(
                 seen.views.values().stream()
-                        .map(view -> view.map(ConfigView::digest).orElse(ExpectedVersion.NONE))
+                        .map(ConfigView::digestOf)
                         .collect(Collectors.joining(",")),
                 ConfigKey.briefPhrase(List.copyOf(seen.views.keySet())));
         return edits.stream().map(seen::conditional).toList();

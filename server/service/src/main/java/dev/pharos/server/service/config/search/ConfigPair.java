@@ -95,8 +95,8 @@ public record ConfigPair(
                 parts,
                 !parts.isEmpty() && !parts.contains(Part.CONTENT),
                 Stream.concat(from.stream(), to.stream()).anyMatch(one -> !one.grays().isEmpty()),
-                Optional.of(from.map(ConfigView::digest).orElse(ExpectedVersion.NONE)),
-                Optional.of(to.map(ConfigView::digest).orElse(ExpectedVersion.NONE)),
+                Optional.of(ConfigView.digestOf(from)),
+                Optional.of(ConfigView.digestOf(to)),
                 source.map(ComparedConfig::of),
                 target.map(ComparedConfig::of));
     }
