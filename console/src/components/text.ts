@@ -42,4 +42,5 @@ export const authorOf = ({ user, ip }: { user: string; ip: string }, t: Translat
   plain([t.user(user), ip].filter((part) => part !== '').join(' · '));
 
 /** Returns an address for display. The port 0 means "unknown". */
-export const withPort = (place: { ip: string; port: number }): string => plain(place.port > 0 ? addressOf(place) : place.ip);
+export const withPort = (place: { ip: string; port: number }): string =>
+  plain(place.port > 0 ? addressOf(place) : place.ip);

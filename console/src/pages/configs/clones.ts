@@ -27,7 +27,10 @@ export async function readClones(cloning: Cloning, sources: ConfigKey[], targets
   const added = preview.items.filter((one) => !targets.some((target) => placeOf(target) === placeOf(one)));
   const addedIn = (namespaceId = '') => added.map(({ groupName, dataId }) => ({ namespaceId, groupName, dataId }));
   const allTargets = [...targets, ...addedIn(cloning.namespaceId)];
-  const [found, existing] = await Promise.all([read([...sources, ...addedIn(sources[0]?.namespaceId)]), read(allTargets)]);
+  const [found, existing] = await Promise.all([
+    read([...sources, ...addedIn(sources[0]?.namespaceId)]),
+    read(allTargets),
+  ]);
   const clones = allTargets.flatMap((target, i): Clone[] => {
     const [from, there] = [found[i], existing[i]];
     return from?.current && there ? [{ source: from.current, sourceDigest: from.digest, target, there }] : [];

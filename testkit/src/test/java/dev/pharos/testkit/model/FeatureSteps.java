@@ -81,7 +81,10 @@ record FeatureSteps(Api api, Model model, Choices choose) {
             describe(key, "outdated", seen).expect(false);
         }
         describe(key, "current", digest(key)).expect(true);
-        model.replace(key, new Version(old.content(), old.type(), old.app(), value, "current", "", Caller.SERVER));
+        model.replace(
+                key,
+                new Version(
+                        old.content(), old.type(), old.app(), value, "current", "", Caller.SERVER));
         return "set description and tags of " + key + " at the same time";
     }
 
@@ -90,7 +93,11 @@ record FeatureSteps(Api api, Model model, Choices choose) {
     }
 
     private Api.Answer describe(ConfigName key, String desc, String expectedDigest) {
-        return api.request("PATCH", SEEN_CONFIG).of(key).with("desc", desc).with("expectedDigest", expectedDigest).send();
+        return api.request("PATCH", SEEN_CONFIG)
+                .of(key)
+                .with("desc", desc)
+                .with("expectedDigest", expectedDigest)
+                .send();
     }
 
     /** Returns the metadata of the version that was replaced last. */

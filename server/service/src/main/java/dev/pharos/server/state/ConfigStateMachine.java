@@ -16,7 +16,6 @@ import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.config.NamespaceDefinition;
 import dev.pharos.core.memory.ImmutableTreeMap;
 import dev.pharos.core.model.ConfigKey;
-import dev.pharos.core.model.ExpectedVersion;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;

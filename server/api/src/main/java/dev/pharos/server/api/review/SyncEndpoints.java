@@ -69,7 +69,8 @@ public record SyncEndpoints(SyncService syncs) implements Endpoints {
                                                         one.text("groupName", ""),
                                                         one.text("dataId", "")),
                                                 one.text("md5", ""),
-                                                one.number("request", 0), one.number("version", 0)))
+                                                one.number("request", 0),
+                                                one.number("version", 0)))
                         .toList();
         syncs.record(r.caller(), namespace, configs);
     }

@@ -105,7 +105,10 @@ final class ArchiveReader {
         Optional<String> second = outermost(ArchiveMetadata.FILE);
         if (second.isPresent()) {
             String list = takeMetadata(second.get());
-readListed(folder(second.get()), ArchiveMetadata.read(list), list.contains(ConfigArchive.COMPLETE));
+            readListed(
+                    folder(second.get()),
+                    ArchiveMetadata.read(list),
+                    list.contains(ConfigArchive.COMPLETE));
             outermost(ConfigArchive.APPLICATIONS).ifPresent(files::remove);
             ignoreAdded();
             for (String name : files.keySet()) {

@@ -25,7 +25,9 @@ import java.util.zip.ZipOutputStream;
  */
 public record ConfigArchive(
         List<Configuration> configs, List<GrayName> leftOut, boolean isSecondForm) {
-    /** Marks an export of Pharos. An export of Nacos has no tags, so an absent field means nothing. */
+    /**
+     * Marks an export of Pharos. An export of Nacos has no tags, so an absent field means nothing.
+     */
     static final String COMPLETE = "# This list is complete: an absent field is empty.";
 
     static final String APPLICATIONS = ".meta.yml";

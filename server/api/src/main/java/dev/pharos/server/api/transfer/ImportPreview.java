@@ -26,7 +26,8 @@ import java.util.function.Supplier;
  * response is not 0, and its message gives the reason.
  *
  * @param counts the number of items with each action
- * @param digest send this value as expectedDigest. The import then writes exactly this preview, or fails if anything has changed.
+ * @param digest send this value as expectedDigest. The import then writes exactly this preview, or
+ *     fails if anything has changed.
  * @param refusal why the whole file would be refused
  */
 public record ImportPreview(

@@ -71,7 +71,8 @@ final class ConfigSyncCli implements Callable<Integer> {
     private static final Phrase DRIFTED =
             new Phrase("changed on the node since the last sync, or never synced: {name}");
     private static final Phrase UNCHECKED_SECRET =
-            new Phrase("{name} is a secret, so Pharos cannot tell whether it has changed on the node");
+            new Phrase(
+                    "{name} is a secret, so Pharos cannot tell whether it has changed on the node");
 
     @Mixin private NodeCommand command = new NodeCommand();
     @Mixin private ContentFile content = new ContentFile();
@@ -225,8 +226,8 @@ final class ConfigSyncCli implements Callable<Integer> {
                         first ->
                                 new Phrase(
                                                 "the sync could undo changes on the node; see above (copy"
- + " each change that must stay into the folder, and then"
- + " add --overwrite {name})")
+                                                        + " each change that must stay into the folder, and then"
+                                                        + " add --overwrite {name})")
                                         .with("name", Words.quoted(Words.name(first))));
     }
 
@@ -262,7 +263,10 @@ final class ConfigSyncCli implements Callable<Integer> {
         return id.isEmpty() ? Optional.empty() : command.ops().findRequest(id.get());
     }
 
-    /** Withdraws the unfinished request of an earlier sync, because the folder no longer asks for it. */
+    /**
+     * Withdraws the unfinished request of an earlier sync, because the folder no longer asks for
+     * it.
+     */
     private void withdrawRequest(LastSync last) throws IOException {
         Optional<RequestDetail> earlier = earlierRequest(last);
         if (earlier.isEmpty()) {
@@ -277,9 +281,11 @@ final class ConfigSyncCli implements Callable<Integer> {
         }
         Phrase message =
                 mayWithdraw
-                        ? new Phrase("withdrew request {id} of the last sync, because it is outdated")
-                        : new Phrase("pharos: warning: request {id} of the last sync is outdated, but"
-                                + " still open; ask its author to withdraw it");
+                        ? new Phrase(
+                                "withdrew request {id} of the last sync, because it is outdated")
+                        : new Phrase(
+                                "pharos: warning: request {id} of the last sync is outdated, but"
+                                        + " still open; ask its author to withdraw it");
         command.note(message.with("id", summary.id()));
     }
 
@@ -324,8 +330,8 @@ final class ConfigSyncCli implements Callable<Integer> {
             command.note(
                     new Phrase(
                                     "pharos: warning: this sync was not recorded, so the next sync may"
- + " report its changes as drift, or open a second request:"
- + " {reason}")
+                                            + " report its changes as drift, or open a second request:"
+                                            + " {reason}")
                             .with("reason", Phrase.messageOf(e)));
         }
     }

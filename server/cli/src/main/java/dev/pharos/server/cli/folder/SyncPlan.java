@@ -1,6 +1,5 @@
 package dev.pharos.server.cli.folder;
 
-import java.util.function.Predicate;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.core.config.ConfigContent;
@@ -31,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -161,20 +161,32 @@ public final class SyncPlan {
      * @param request the change request that proposes this plan, or 0 if the plan is published
      * @param isSelected whether a configuration belongs to this sync
      */
-    public List<SyncedConfig> records(LastSync last, long request, Predicate<ConfigKey> isSelected) {
+    public List<SyncedConfig> records(
+            LastSync last, long request, Predicate<ConfigKey> isSelected) {
         Map<ConfigKey, SyncedConfig> all = new TreeMap<>();
         for (SyncedConfig one : last.records().values()) {
             if (isSelected.test(one.key())) {
-                all.put(one.key(), stored.containsKey(one.key()) ? one.withRequest(0) : one.withContent(ConfigContent.NO_MD5));
+                all.put(
+                        one.key(),
+                        stored.containsKey(one.key())
+                                ? one.withRequest(0)
+                                : one.withContent(ConfigContent.NO_MD5));
             }
         }
         for (ConfigKey key : folder.files().keySet()) {
-            all.put(key, last.of(key).withContent(LastSync.md5(key, Optional.ofNullable(stored.get(key)))));
+            all.put(
+                    key,
+                    last.of(key)
+                            .withContent(LastSync.md5(key, Optional.ofNullable(stored.get(key)))));
         }
         for (Difference one : differences) {
             // Only a publication advances a record, because a request can still be withdrawn.
             SyncedConfig old = last.of(one.key());
-            all.put(one.key(), request == 0 ? old.withContent(LastSync.md5(one.key(), one.after())) : old.withRequest(request));
+            all.put(
+                    one.key(),
+                    request == 0
+                            ? old.withContent(LastSync.md5(one.key(), one.after()))
+                            : old.withRequest(request));
         }
         return List.copyOf(all.values());
     }

@@ -31,6 +31,7 @@ final class SyncCodec {
         return new SyncedConfig(
                 io.field(SyncedConfig::key, ConfigFields.KEY),
                 io.text(SyncedConfig::md5),
-                io.int64(SyncedConfig::request), io.int64(SyncedConfig::version));
+                io.int64(SyncedConfig::request),
+                io.int64(SyncedConfig::version));
     }
 }

@@ -79,7 +79,14 @@ final class RandomCommands {
     Command<?> any() {
         return switch (random.nextInt(11)) {
             case 9 ->
-                    new SyncCommand(list(() -> new SyncedConfig(key(), text(), random.nextLong(), random.nextLong())));
+                    new SyncCommand(
+                            list(
+                                    () ->
+                                            new SyncedConfig(
+                                                    key(),
+                                                    text(),
+                                                    random.nextLong(),
+                                                    random.nextLong())));
             case 10 ->
                     new PersistentCommand.IfUnchanged(
                             new ExpectedVersion(text()),

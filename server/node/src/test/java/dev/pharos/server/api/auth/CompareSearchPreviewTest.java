@@ -191,9 +191,13 @@ final class CompareSearchPreviewTest {
             zip.write("metadata: [{group: G, dataId: a, type: text}]".getBytes(UTF_8));
         }
 
-        node.upload(admin, "/v3/console/ops/config/import?namespaceId=tagged&policy=OVERWRITE", export.toByteArray());
+        node.upload(
+                admin,
+                "/v3/console/ops/config/import?namespaceId=tagged&policy=OVERWRITE",
+                export.toByteArray());
 
-        assertThat(ask(admin, "list?namespaceId=tagged&configTags=kept&content=2").body()).contains("\"dataId\":\"a\"");
+        assertThat(ask(admin, "list?namespaceId=tagged&configTags=kept&content=2").body())
+                .contains("\"dataId\":\"a\"");
     }
 
     @Test

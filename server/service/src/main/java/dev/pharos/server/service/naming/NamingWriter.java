@@ -233,7 +233,8 @@ public final class NamingWriter {
     }
 
     /** Appends {@code logged} if there is memory for {@code change}. */
-    private CompletionStage<Void> admit(Caller caller, PersistentCommand change, PersistentCommand logged) {
+    private CompletionStage<Void> admit(
+            Caller caller, PersistentCommand change, PersistentCommand logged) {
         if (!(change instanceof Persist persist)) {
             return append(logged, caller.deadline());
         }

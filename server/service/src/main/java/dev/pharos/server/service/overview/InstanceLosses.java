@@ -1,6 +1,5 @@
 package dev.pharos.server.service.overview;
 
-import java.util.stream.Collectors;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.pharos.core.model.ServiceName;
@@ -12,6 +11,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * Finds the services that have fewer usable instances than at their peak of the last hour.
@@ -56,7 +56,8 @@ public final class InstanceLosses {
     public synchronized void observe(PersistentCommand command) {
         switch (command) {
             case PersistentCommand.RemoveService(ServiceName service) -> peaks.remove(service);
-            case PersistentCommand.Unpersist(ServiceName service, _, _) -> peaks.computeIfPresent(service, (_, all) -> lowered(all));
+            case PersistentCommand.Unpersist(ServiceName service, _, _) ->
+                    peaks.computeIfPresent(service, (_, all) -> lowered(all));
             default -> {}
         }
     }

@@ -10,7 +10,6 @@ import dev.pharos.core.config.Configuration;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.config.GrayRelease.AddressRule;
 import dev.pharos.core.model.ConfigKey;
-import dev.pharos.core.model.ExpectedVersion;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;

@@ -1,7 +1,5 @@
 package dev.pharos.server.service.sync;
 
-import java.util.IdentityHashMap;
-import java.util.ArrayList;
 import dev.pharos.core.access.Action;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.memory.ImmutableTreeMap;
@@ -19,10 +17,11 @@ import dev.pharos.server.service.review.NamespaceGuard;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.state.SubjectMachine;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -55,8 +54,14 @@ public record SyncService(
             if (one.key().namespace().equals(namespace)
                     && writer.access().permits(caller, Action.READ, Resource.of(one.key()))) {
                 ChangeRequest request = requests.get(one.request());
-                found.add(request == null ? one.withRequest(0)
-                        : after(one, request, proposed.computeIfAbsent(request, SyncService::proposedMd5s)));
+                found.add(
+                        request == null
+                                ? one.withRequest(0)
+                                : after(
+                                        one,
+                                        request,
+                                        proposed.computeIfAbsent(
+                                                request, SyncService::proposedMd5s)));
             }
         }
         return found;
@@ -92,7 +97,11 @@ public record SyncService(
         var stored = records.view();
         List<SyncedConfig> changed =
                 configs.stream()
-                        .filter(one -> !one.equals(stored.get(one.key()).orElse(SyncedConfig.none(one.key()))))
+                        .filter(
+                                one ->
+                                        !one.equals(
+                                                stored.get(one.key())
+                                                        .orElse(SyncedConfig.none(one.key()))))
                         .toList();
         if (!changed.isEmpty()) {
             StageFailures.await(

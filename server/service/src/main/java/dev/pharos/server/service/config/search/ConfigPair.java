@@ -5,7 +5,6 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.config.Configuration;
 import dev.pharos.core.model.ConfigKey;
-import dev.pharos.core.model.ExpectedVersion;
 import dev.pharos.server.service.config.ConfigAttributes;
 import dev.pharos.server.service.config.ConfigName;
 import dev.pharos.server.spi.JsonWord;
