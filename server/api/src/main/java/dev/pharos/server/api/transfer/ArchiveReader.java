@@ -104,11 +104,14 @@ final class ArchiveReader {
     private Contents contents() {
         Optional<String> second = outermost(ArchiveMetadata.FILE);
         if (second.isPresent()) {
-            String list = takeMetadata(second.get());
+            boolean isComplete =
+                    files.getOrDefault(second.get(), List.of()).stream()
+                            .map(zip::comment)
+                            .anyMatch(ConfigArchive.COMPLETE::equals);
             readListed(
                     folder(second.get()),
-                    ArchiveMetadata.read(list),
-                    list.contains(ConfigArchive.COMPLETE));
+                    ArchiveMetadata.read(takeMetadata(second.get())),
+                    isComplete);
             outermost(ConfigArchive.APPLICATIONS).ifPresent(files::remove);
             ignoreAdded();
             for (String name : files.keySet()) {

@@ -26,9 +26,10 @@ import java.util.zip.ZipOutputStream;
 public record ConfigArchive(
         List<Configuration> configs, List<GrayName> leftOut, boolean isSecondForm) {
     /**
-     * Marks an export of Pharos. An export of Nacos has no tags, so an absent field means nothing.
+     * The zip comment of the metadata file in an export of Pharos. Nacos exports no tags, so an
+     * absent field means nothing in other exports.
      */
-    static final String COMPLETE = "# This list is complete: an absent field is empty.";
+    static final String COMPLETE = "An absent field is empty.";
 
     static final String APPLICATIONS = ".meta.yml";
 
@@ -60,14 +61,14 @@ public record ConfigArchive(
                 add(zip, name, config.content().text());
             }
             if (isSecondForm) {
-                add(
-                        zip,
-                        ArchiveMetadata.FILE,
-                        comment(leftOut.size()) + ArchiveMetadata.head(configs.size()));
+                ZipEntry list = new ZipEntry(ArchiveMetadata.FILE);
+                list.setComment(COMPLETE);
+                zip.putNextEntry(list);
+                String head = comment(leftOut.size()) + ArchiveMetadata.head(configs.size());
+                zip.write(head.getBytes(UTF_8));
                 for (Configuration config : configs) {
                     zip.write(ArchiveMetadata.item(members(config)).getBytes(UTF_8));
                 }
-                zip.write((COMPLETE + "\n").getBytes(UTF_8));
             } else if (!applications().isEmpty()) {
                 add(zip, APPLICATIONS, applications());
             }

@@ -81,6 +81,13 @@ public final class ZipReader {
         return bytes.length > 1 && bytes[0] == 'P' && bytes[1] == 'K';
     }
 
+    /** Returns the comment of a file, which ends its header. */
+    String comment(PackedFile file) {
+        int length = u16(file.header() + 32);
+        return UTF_8.decode(zip.slice(file.header() + length(file.header()) - length, length))
+                .toString();
+    }
+
     /** Returns the number of files and folders. */
     int entryCount() {
         return headers.size();

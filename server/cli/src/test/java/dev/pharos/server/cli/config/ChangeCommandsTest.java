@@ -451,7 +451,9 @@ final class ChangeCommandsTest {
         assertThat(ann(prune, other, "keep").exits(2).err()).contains("--max-removals 1");
         assertThat(ann("config sync % --apply", other).exits(2).err()).contains("--namespace");
         assertThat(content("keep", "c")).isEqualTo("1");
-        ann(prune + " --max-removals 1", other, "keep").exits(0);
+        assertThat(ann(prune + " --max-removals 1", other, "keep").exits(2).err())
+                .contains("never synced: g/c");
+        ann(prune + " --max-removals 1 --overwrite g/c", other, "keep").exits(0);
 
         ann("config pull % --namespace keep", other).exits(0);
         ann("config pull % --namespace public", other).exits(2);

@@ -180,6 +180,26 @@ final class CompareSearchPreviewTest {
     }
 
     @Test
+    void anExportOfPharosClearsTheTagsThatItLacks() throws Exception {
+        post("/v3/console/core/namespace", "namespaceName=n&customNamespaceId=bare");
+        publish("bare", "a", "old", "");
+        byte[] export =
+                node.askForBytes(
+                                "GET",
+                                "/v3/console/ops/config/export?namespaceId=bare&accessToken="
+                                        + admin,
+                                "")
+                        .body();
+        publish("bare", "a", "new", "&configTags=later");
+
+        node.upload(
+                admin, "/v3/console/ops/config/import?namespaceId=bare&policy=OVERWRITE", export);
+
+        assertThat(ask(admin, "list?namespaceId=bare&configTags=later").body())
+                .contains("\"totalCount\":0");
+    }
+
+    @Test
     void anExportOfNacosClearsNoTags() throws Exception {
         post("/v3/console/core/namespace", "namespaceName=n&customNamespaceId=tagged");
         publish("tagged", "a", "old", "&configTags=kept");
