@@ -1,6 +1,6 @@
 package dev.pharos.server.cli;
 
-import dev.pharos.server.bootstrap.process.Release;
+import dev.pharos.server.bootstrap.process.ProductVersion;
 import dev.pharos.server.cli.output.OutputFormat;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -13,10 +13,10 @@ final class VersionCli implements Runnable {
     @Override
     public void run() {
         format.line(text());
-        format.result(json -> json.text("version", Release.version()));
+        format.result(json -> json.text("version", ProductVersion.current()));
     }
 
     static String text() {
-        return "Pharos " + Release.version();
+        return "Pharos " + ProductVersion.current();
     }
 }

@@ -36,7 +36,7 @@ public record HistoryRow(
      *
      * @param gray the name of the gray release, or an empty string for the main version
      */
-    public record Release(ConfigKey key, String gray) {}
+    public record VersionKey(ConfigKey key, String gray) {}
 
     /** The kind of change that a row records. */
     public enum Operation {
@@ -177,8 +177,8 @@ public record HistoryRow(
         return mine.equals(others) ? others : mine;
     }
 
-    public Release release() {
-        return new Release(key, grayName());
+    public VersionKey release() {
+        return new VersionKey(key, grayName());
     }
 
     /** Returns the name of the gray release, or an empty string for the formal version. */

@@ -19,7 +19,7 @@ public sealed interface HoldCommand extends Command<Outcome> {
             case Add _ -> declare(FeatureLevel.HOLDS, Audit.LOG_FILE, "add-holds");
             case AddOwners _ -> declare(FeatureLevel.LOGOUTS, Audit.LOG_FILE, "add-hold-owners");
             case Remove _ -> declare(FeatureLevel.HOLDS, Audit.LOG_FILE, "remove-holds");
-            case Release(List<ConfigKey> keys) ->
+            case Discard(List<ConfigKey> keys) ->
                     declare(
                             FeatureLevel.HOLDS,
                             Audit.TRAIL,
@@ -38,7 +38,7 @@ public sealed interface HoldCommand extends Command<Outcome> {
     record Remove(List<ConfigKey> keys) implements HoldCommand {}
 
     /** Records an operator's consent that the listeners follow the store. */
-    record Release(List<ConfigKey> keys) implements HoldCommand {}
+    record Discard(List<ConfigKey> keys) implements HoldCommand {}
 
     private static Declaration declare(FeatureLevel level, Audit audit, Object line) {
         return new Declaration(

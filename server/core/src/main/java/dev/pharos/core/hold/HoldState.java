@@ -28,7 +28,7 @@ public final class HoldState implements Subject.State<HoldCommand, HoldView> {
                     add.owners().forEach(owners -> view = view.withOwners(owners));
             case HoldCommand.Remove remove ->
                     remove.keys().forEach(key -> view = view.without(key));
-            case HoldCommand.Release release ->
+            case HoldCommand.Discard release ->
                     release.keys().forEach(key -> view = view.with(Hold.released(key)));
         }
         return Outcome.DONE;

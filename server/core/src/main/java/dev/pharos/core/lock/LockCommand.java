@@ -20,7 +20,7 @@ public sealed interface LockCommand extends Command<LockOutcome> {
         return switch (this) {
             case Acquire acquire -> "acquire lock=" + acquire.name();
             case Renew renew -> "renew lock=" + renew.name();
-            case Release release -> "release lock=" + release.name();
+            case Unlock release -> "release lock=" + release.name();
             case CancelWait cancel -> "cancel wait lock=" + cancel.name();
             case Disconnect gone -> "cancel waits connection=" + gone.connection();
             case Expire expire -> "expire lock=" + expire.name();
@@ -44,7 +44,7 @@ public sealed interface LockCommand extends Command<LockOutcome> {
             implements LockCommand {}
 
     /** Undoes one acquisition of the holder. */
-    record Release(LockName name, Claimant claimant) implements LockCommand {}
+    record Unlock(LockName name, Claimant claimant) implements LockCommand {}
 
     /** Removes the claimant from the queue of a lock. */
     record CancelWait(LockName name, Claimant claimant) implements LockCommand {}

@@ -6,7 +6,7 @@ import dev.pharos.core.lock.LockCommand.Acquire;
 import dev.pharos.core.lock.LockCommand.CancelWait;
 import dev.pharos.core.lock.LockCommand.Disconnect;
 import dev.pharos.core.lock.LockCommand.Expire;
-import dev.pharos.core.lock.LockCommand.Release;
+import dev.pharos.core.lock.LockCommand.Unlock;
 import dev.pharos.core.lock.LockCommand.Renew;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Phrase;
@@ -55,7 +55,7 @@ public final class LockState implements Subject.State<LockCommand, LockView> {
         return switch (command) {
             case Acquire acquire -> acquire(find(acquire.name()), acquire);
             case Renew renew -> renew(find(renew.name()), renew);
-            case Release(LockName name, Claimant claimant) -> release(find(name), claimant);
+            case Unlock(LockName name, Claimant claimant) -> release(find(name), claimant);
             case CancelWait(LockName name, Claimant claimant) -> {
                 dequeue(find(name), claimant::isSameOwner);
                 yield LockOutcome.done(0);

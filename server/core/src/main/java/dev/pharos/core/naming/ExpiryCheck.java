@@ -40,7 +40,7 @@ public final class ExpiryCheck {
     private final RetentionRule rule;
     private final boolean removesExpired;
     private final Witnesses witnesses = new Witnesses();
-    private Map<Place, Release> releases = new LinkedHashMap<>();
+    private Map<Place, ExpiryDecision> decisions = new LinkedHashMap<>();
 
     /** The lost registrations that the last check has found. */
     private List<LostRegistration> lost = List.of();
@@ -132,8 +132,8 @@ public final class ExpiryCheck {
     }
 
     /** Returns why the last check has removed an instance, or has marked it as unhealthy. */
-    public Optional<Release> findRelease(ServiceName service, Instance.Address address) {
-        return Optional.ofNullable(releases.get(new Place(service, address)));
+    public Optional<ExpiryDecision> findDecision(ServiceName service, Instance.Address address) {
+        return Optional.ofNullable(decisions.get(new Place(service, address)));
     }
 
     /** Returns the instances that were unconfirmed at the last check, ordered by service. */
@@ -187,14 +187,14 @@ public final class ExpiryCheck {
      * Makes the next pending changes. If no changes are pending, first checks all registrations.
      */
     void run(long nowMillis) {
-        releases = new LinkedHashMap<>();
+        decisions = new LinkedHashMap<>();
         if (pending.isEmpty()) {
             judgeAll(nowMillis);
         }
         for (int i = 0; i < CHANGES_MAX && !pending.isEmpty(); i++) {
             Change change = pending.remove();
             if (isStillLost(change.lost(), nowMillis)) {
-                release(change.lost(), change.verdict(), nowMillis);
+                recordDecision(change.lost(), change.verdict(), nowMillis);
             }
         }
     }
@@ -312,16 +312,16 @@ public final class ExpiryCheck {
     }
 
     /** Takes the instances out of service, and remembers why. */
-    private void release(LostRegistration one, Verdict verdict, long nowMillis) {
+    private void recordDecision(LostRegistration one, Verdict verdict, long nowMillis) {
         ClientContact contact = one.contact();
         ClientRegistration registration = one.registration();
         ClientId client = one.client();
-        var release =
-                new Release(
+        var decision =
+                new ExpiryDecision(
                         client, one.loss().cause(), verdict, one.kept().isPresent(), contact.home);
         registration
                 .addresses()
-                .forEach(at -> releases.put(new Place(one.service().name, at), release));
+                .forEach(at -> decisions.put(new Place(one.service().name, at), decision));
         contact.kept = null;
 
         if (one.loss().cause() == LossCause.NODE_UNREACHABLE) {

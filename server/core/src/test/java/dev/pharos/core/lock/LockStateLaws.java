@@ -132,7 +132,7 @@ final class LockStateLaws {
                             acquires
                                     ? new LockCommand.Acquire(
                                             name, claimant, 1, random.nextInt(9) == 0)
-                                    : new LockCommand.Release(name, claimant);
+                                    : new LockCommand.Unlock(name, claimant);
                     switch (random.nextInt(6)) {
                         case 0 -> delayed.add(command);
                         case 1 -> state.apply(command);

@@ -7,7 +7,7 @@ import dev.pharos.core.lock.LockCommand.Acquire;
 import dev.pharos.core.lock.LockCommand.CancelWait;
 import dev.pharos.core.lock.LockCommand.Disconnect;
 import dev.pharos.core.lock.LockCommand.Expire;
-import dev.pharos.core.lock.LockCommand.Release;
+import dev.pharos.core.lock.LockCommand.Unlock;
 import dev.pharos.core.lock.LockCommand.Renew;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Phrase;
@@ -168,7 +168,7 @@ final class LockStateTest {
     }
 
     private LockOutcome release(Claimant claimant) {
-        return state.apply(new Release(NAME, claimant));
+        return state.apply(new Unlock(NAME, claimant));
     }
 
     private void expire() {

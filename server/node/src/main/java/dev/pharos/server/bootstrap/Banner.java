@@ -5,7 +5,7 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.server.bootstrap.ports.AdvertisedEndpoints;
 import dev.pharos.server.bootstrap.ports.HostAddressDetector;
 import dev.pharos.server.bootstrap.ports.TlsPorts;
-import dev.pharos.server.bootstrap.process.Release;
+import dev.pharos.server.bootstrap.process.ProductVersion;
 import dev.pharos.server.cluster.transport.Handshake;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
@@ -84,7 +84,7 @@ record Banner(
         Phrase mode =
                 peer.isEmpty() ? new Phrase("standalone") : Phrase.inContext("mode", "cluster");
         String scheme = new TlsPorts(settings).scheme();
-        return TEXT.with("version", Release.version())
+        return TEXT.with("version", ProductVersion.current())
                 .with("mode", mode)
                 .with("console", hasConsole ? Phrase.of(localUrl() + "/") : NO_CONSOLE)
                 .with("http", scheme + endpoints.http() + endpoints.context())

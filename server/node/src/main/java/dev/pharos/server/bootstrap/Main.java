@@ -7,7 +7,7 @@ import dev.pharos.core.access.User;
 import dev.pharos.core.model.Language;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.bootstrap.process.HostNameCache;
-import dev.pharos.server.bootstrap.process.Release;
+import dev.pharos.server.bootstrap.process.ProductVersion;
 import dev.pharos.server.bootstrap.process.TerminalLanguage;
 import dev.pharos.server.bootstrap.services.FirstAdmin;
 import dev.pharos.server.bootstrap.settings.Arguments;
@@ -83,7 +83,7 @@ public final class Main {
         switch (Arguments.parse(List.of(words))) {
             case Arguments.Start start -> System.exit(new Main().run(start));
             case Arguments.Help _ -> System.out.print(TerminalLanguage.text(Arguments.USAGE));
-            case Arguments.Version _ -> System.out.println("Pharos " + Release.version());
+            case Arguments.Version _ -> System.out.println("Pharos " + ProductVersion.current());
             case Arguments.Wrong wrong -> {
                 String line = "pharos: " + TerminalLanguage.text(wrong.line());
                 System.err.println(line);

@@ -16,7 +16,7 @@ import dev.pharos.server.bootstrap.ports.TlsPorts;
 import dev.pharos.server.bootstrap.process.IdleHeapTrimmer;
 import dev.pharos.server.bootstrap.process.OpenFileLimit;
 import dev.pharos.server.bootstrap.process.ProcessMemory;
-import dev.pharos.server.bootstrap.process.Release;
+import dev.pharos.server.bootstrap.process.ProductVersion;
 import dev.pharos.server.bootstrap.services.FirstAdmin;
 import dev.pharos.server.bootstrap.settings.AuthSettings;
 import dev.pharos.server.bootstrap.settings.ComponentSettings;
@@ -160,7 +160,7 @@ final class NodeRunner implements AutoCloseable {
             }
             throw e;
         }
-        LOG.info("ready version={} {}", Release.version(), banner.addresses());
+        LOG.info("ready version={} {}", ProductVersion.current(), banner.addresses());
     }
 
     /**

@@ -8,7 +8,7 @@ import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.InstanceList;
 import dev.pharos.core.naming.NamingState;
 import dev.pharos.core.naming.PersistentCommand;
-import dev.pharos.core.naming.Release;
+import dev.pharos.core.naming.ExpiryDecision;
 import dev.pharos.core.naming.ServiceView;
 import dev.pharos.core.naming.UnconfirmedInstance;
 import dev.pharos.server.spi.NodeRuntime;
@@ -222,11 +222,11 @@ final class EventRecorder {
             case EphemeralCommand.Disconnect gone ->
                     new EventReason.ConnectionEnded(gone.client().value());
             case EphemeralCommand.Sweep _ ->
-                    findRelease(change, instance)
-                            .filter(Release::wasUnconfirmed)
+                    findDecision(change, instance)
+                            .filter(ExpiryDecision::wasUnconfirmed)
                             .flatMap(EventRecorder::endOfProtection)
                             .or(() -> findHeartbeats(change, instance).map(this::silence))
-                            .or(() -> findRelease(change, instance).map(EventRecorder::reason))
+                            .or(() -> findDecision(change, instance).map(EventRecorder::reason))
                             .orElse(Plain.CLIENT_NOT_BACK);
         };
     }
@@ -239,8 +239,8 @@ final class EventRecorder {
      * Returns why an unconfirmed instance is no longer kept, unless its usual timeout explains
      * that.
      */
-    private static Optional<EventReason> endOfProtection(Release release) {
-        return switch (release.verdict()) {
+    private static Optional<EventReason> endOfProtection(ExpiryDecision decision) {
+        return switch (decision.verdict()) {
             case TIME_OVER -> Optional.of(Plain.UNCONFIRMED_TOO_LONG);
             case DISMISSED -> Optional.of(Plain.REMOVED_BY_OPERATOR);
             case ENOUGH_CONFIRMED -> Optional.of(Plain.ENOUGH_CONFIRMED);
@@ -248,16 +248,16 @@ final class EventRecorder {
         };
     }
 
-    private Optional<Release> findRelease(Change change, Instance instance) {
-        return state.expiry().findRelease(change.now().name(), instance.address());
+    private Optional<ExpiryDecision> findDecision(Change change, Instance instance) {
+        return state.expiry().findDecision(change.now().name(), instance.address());
     }
 
-    private static EventReason reason(Release release) {
-        return switch (release.cause()) {
+    private static EventReason reason(ExpiryDecision decision) {
+        return switch (decision.cause()) {
             case CONNECTION_BROKE, CONNECTION_TIMED_OUT ->
-                    new EventReason.ConnectionEnded(release.client().value());
+                    new EventReason.ConnectionEnded(decision.client().value());
             case NODE_AWAY, NODE_UNREACHABLE ->
-                    new EventReason.NodeOutOfReach(List.of(release.home()));
+                    new EventReason.NodeOutOfReach(List.of(decision.home()));
             case NO_HEARTBEAT, CONNECTION_SILENT, RECONNECTING, NODE_RESTARTED ->
                     Plain.CLIENT_NOT_BACK;
         };

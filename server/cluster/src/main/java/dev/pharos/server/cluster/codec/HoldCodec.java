@@ -4,7 +4,7 @@ import dev.pharos.core.hold.Hold;
 import dev.pharos.core.hold.HoldCommand;
 import dev.pharos.core.hold.HoldCommand.Add;
 import dev.pharos.core.hold.HoldCommand.AddOwners;
-import dev.pharos.core.hold.HoldCommand.Release;
+import dev.pharos.core.hold.HoldCommand.Discard;
 import dev.pharos.core.hold.HoldCommand.Remove;
 import dev.pharos.core.hold.HoldOwners;
 import dev.pharos.core.hold.HoldState;
@@ -28,7 +28,7 @@ final class HoldCodec {
         Variants<HoldCommand> all = codec.commands();
         all.add(121, Add.class, io -> new Add(io.list(Add::holds, HoldCodec::hold)));
         all.add(122, Remove.class, io -> new Remove(io.list(Remove::keys, ConfigFields.KEY)));
-        all.add(123, Release.class, io -> new Release(io.list(Release::keys, ConfigFields.KEY)));
+        all.add(123, Discard.class, io -> new Discard(io.list(Discard::keys, ConfigFields.KEY)));
         all.add(
                 125,
                 AddOwners.class,

@@ -9,7 +9,7 @@ import dev.pharos.core.lock.LockCommand.Acquire;
 import dev.pharos.core.lock.LockCommand.CancelWait;
 import dev.pharos.core.lock.LockCommand.Disconnect;
 import dev.pharos.core.lock.LockCommand.Expire;
-import dev.pharos.core.lock.LockCommand.Release;
+import dev.pharos.core.lock.LockCommand.Unlock;
 import dev.pharos.core.lock.LockCommand.Renew;
 import dev.pharos.core.lock.LockName;
 import dev.pharos.core.lock.LockState;
@@ -30,7 +30,7 @@ final class LockCodec {
         Variants<LockCommand> all = codec.commands();
         all.add(92, Acquire.class, LockCodec::acquire);
         all.add(93, Renew.class, LockCodec::renew);
-        all.add(94, Release.class, LockCodec::release);
+        all.add(94, Unlock.class, LockCodec::release);
         all.add(95, CancelWait.class, LockCodec::cancelWait);
         all.add(96, Disconnect.class, io -> new Disconnect(io.int64(Disconnect::connection)));
         all.add(97, Expire.class, LockCodec::expire);
@@ -53,10 +53,10 @@ final class LockCodec {
                 io.flag(Renew::isSettled));
     }
 
-    private static Release release(Fields<Release> io) {
-        return new Release(
-                io.field(Release::name, LockCodec::name),
-                io.field(Release::claimant, LockCodec::claimant));
+    private static Unlock release(Fields<Unlock> io) {
+        return new Unlock(
+                io.field(Unlock::name, LockCodec::name),
+                io.field(Unlock::claimant, LockCodec::claimant));
     }
 
     private static CancelWait cancelWait(Fields<CancelWait> io) {

@@ -180,7 +180,7 @@ sealed interface ClusterFormation {
         if (missing.isEmpty()) {
             return decideWithAllPresent(observation, counted);
         }
-        return missing.stream().allMatch(seed -> seed.reached() && seed.sighting().isEmpty())
+        return missing.stream().allMatch(seed -> seed.reached() && seed.signOfLife().isEmpty())
                 ? contacting()
                 : new Waiting(notFounded(observation, counted, missing));
     }
@@ -223,7 +223,7 @@ sealed interface ClusterFormation {
 
     private static Phrase describeMissing(SeedStatus seed) {
         Phrase reason =
-                seed.reached() && seed.sighting().isEmpty()
+                seed.reached() && seed.signOfLife().isEmpty()
                         ? new Phrase("it has not reported its node list yet")
                         : seed.reason();
         return new Phrase("{node} ({reason})").with("node", seed.seed()).with("reason", reason);

@@ -72,7 +72,7 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
     private final Exclusion exclusion;
     private final ClusterRecovery recovery;
     private final MembershipChanger changer;
-    private final Steadiness steadiness;
+    private final SteadyState steadyState;
     private final RepeatingTimer rounds = new RepeatingTimer();
     private final MembershipView view = new MembershipView(this);
     private final AtomicInteger requestedRounds = new AtomicInteger();
@@ -173,7 +173,7 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
 
         this.memory = dependencies.memory();
         this.timing = timing;
-        this.steadiness = new Steadiness(runtime);
+        this.steadyState = new SteadyState(runtime);
 
         this.founder = new ClusterFounder(runtime, dependencies, timing.stableTime());
         this.changer = new MembershipChanger(runtime, timing, this::requestRound);
@@ -370,16 +370,16 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
 
     /** See {@link ClusterView#isSteady}. */
     public boolean isSteady() {
-        return steadiness.isSteady();
+        return steadyState.isSteady();
     }
 
-    Steadiness steadiness() {
-        return steadiness;
+    SteadyState steadyState() {
+        return steadyState;
     }
 
     /** Requests an immediate membership check after a change. Thread-safe, and never blocks. */
     private void requestRound() {
-        steadiness.noteChange();
+        steadyState.noteChange();
         if (requestedRounds.getAndIncrement() == 0) {
             runtime.tasks().execute(this::run);
         }
@@ -409,7 +409,7 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
         if (observation.isComplete()) {
             firstRound.complete(null);
         }
-        steadiness.observe(observation);
+        steadyState.observe(observation);
         observer.observe(observation);
         reports.broadcast(observation.own().withDetails(observer.details()));
         if (!isDeciding) {

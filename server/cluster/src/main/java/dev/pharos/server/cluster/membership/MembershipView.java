@@ -59,7 +59,7 @@ record MembershipView(ClusterMembership membership) implements ClusterView {
 
     @Override
     public Cluster recent() {
-        return membership.steadiness().reuse(this::now);
+        return membership.steadyState().reuse(this::now);
     }
 
     /**

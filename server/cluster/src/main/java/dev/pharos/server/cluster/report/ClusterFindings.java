@@ -72,24 +72,24 @@ public record ClusterFindings(ClusterObservation observation) {
      * result is empty if the connection is good, or if no connection has been attempted yet.
      */
     private Optional<Finding> connection(SeedStatus seed) {
-        return seed.sighting().map(seen -> sighted(seed, seen)).or(() -> problem(seed));
+        return seed.signOfLife().map(seen -> sighted(seed, seen)).or(() -> problem(seed));
     }
 
-    private Finding sighted(SeedStatus seed, Sighting sighting) {
+    private Finding sighted(SeedStatus seed, SignOfLife signOfLife) {
         NodeAddress place = seed.seed().address();
-        return switch (sighting) {
-            case Sighting.Standalone _ -> FindingKind.NODE_STANDALONE.at(place);
-            case Sighting.Running(int port) ->
+        return switch (signOfLife) {
+            case SignOfLife.Standalone _ -> FindingKind.NODE_STANDALONE.at(place);
+            case SignOfLife.Running(int port) ->
                     FindingKind.PEER_PORT_CLOSED
                             .at(place)
                             .with("port", port)
                             .with("reason", seed.problem().phrase());
-            case Sighting.OneWay _ ->
+            case SignOfLife.OneWay _ ->
                     FindingKind.NOT_CALLED_BACK
                             .at(observation.ownAddress())
                             .with("port", observation.self().peerPort())
                             .with("nodes", Phrase.list(oneWayNodes()));
-            case Sighting.Moved(NodeAddress now) ->
+            case SignOfLife.Moved(NodeAddress now) ->
                     (isNamed() ? FindingKind.NAME_HAS_OLD_ADDRESS : FindingKind.NODE_MOVED)
                             .at(place)
                             .with("address", now);
@@ -100,8 +100,8 @@ public record ClusterFindings(ClusterObservation observation) {
         return observation.seeds().stream()
                 .filter(
                         seed ->
-                                seed.sighting()
-                                        .filter(Sighting.OneWay.class::isInstance)
+                                seed.signOfLife()
+                                        .filter(SignOfLife.OneWay.class::isInstance)
                                         .isPresent())
                 .map(seed -> seed.seed().address())
                 .toList();
@@ -319,7 +319,7 @@ public record ClusterFindings(ClusterObservation observation) {
     }
 
     private static boolean needsSpecialRemedy(SeedStatus seed) {
-        return seed.sighting().isPresent()
+        return seed.signOfLife().isPresent()
                 || switch (seed.problem().kind()) {
                     case NONE, UNTRIED, SLOW, REFUSED, SILENT, FAILED, UNRESOLVED -> false;
                     case NOT_A_NODE,

@@ -11,7 +11,7 @@ import java.util.function.Function;
 
 /**
  * Decides which node each entry of the node lists stands for. A node is its id, so it keeps only
- * the entry at which it was seen last. Entries without a working connection get a {@link Sighting}
+ * the entry at which it was seen last. Entries without a working connection get a {@link SignOfLife}
  * if their node is known to run.
  *
  * @param known the last known address of each member
@@ -46,7 +46,7 @@ public record SeedResolver(
             return seed;
         }
         if (answer.get().isStandalone()) {
-            return seed.with(new Sighting.Standalone());
+            return seed.with(new SignOfLife.Standalone());
         }
         if (answer.get().id().filter(self.id()::equals).isPresent()) {
             return new SeedStatus(
@@ -60,7 +60,7 @@ public record SeedResolver(
         // A Nacos server answers over HTTP too, and speaks another protocol on the peer port.
         return seed.problem().kind() == PeerProblem.Kind.NOT_A_NODE
                 ? seed
-                : seed.with(new Sighting.Running(seed.seed().peerPort(portOffset)));
+                : seed.with(new SignOfLife.Running(seed.seed().peerPort(portOffset)));
     }
 
     private SeedStatus withCurrentAddress(SeedStatus seed, List<SeedStatus> all) {
@@ -72,14 +72,14 @@ public record SeedResolver(
                 currentEntry(id.get(), all).filter(one -> !one.equals(seed.seed().address()));
         if (entry.isPresent()) {
             SeedStatus former = seed.withoutNode();
-            return seed.sighting().isPresent()
+            return seed.signOfLife().isPresent()
                     ? former
-                    : former.with(new Sighting.Moved(entry.get()));
+                    : former.with(new SignOfLife.Moved(entry.get()));
         }
-        return seed.sighting().isPresent()
+        return seed.signOfLife().isPresent()
                 ? seed
                 : unlistedAddress(id.get(), seed)
-                        .map(now -> seed.with(new Sighting.Moved(now)))
+                        .map(now -> seed.with(new SignOfLife.Moved(now)))
                         .orElse(seed);
     }
 
@@ -122,6 +122,6 @@ public record SeedResolver(
                 seed.reached()
                         && nowMillis - seed.sinceMillis() >= CALL_BACK_MILLIS
                         && seed.id().filter(callers::containsKey).isEmpty();
-        return isOneWay ? seed.with(new Sighting.OneWay()) : seed;
+        return isOneWay ? seed.with(new SignOfLife.OneWay()) : seed;
     }
 }

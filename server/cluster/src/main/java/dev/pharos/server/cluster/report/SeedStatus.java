@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param sinceMillis when {@code reached} last changed, in milliseconds of the monotonic clock
  * @param problem the reason why the node is unreachable, or why its connection is poor
  * @param report the node's latest status report, if it is still valid
- * @param sighting what else is known about a node without a working connection
+ * @param signOfLife what else is known about a node without a working connection
  */
 public record SeedStatus(
         SeedNode seed,
@@ -28,8 +28,8 @@ public record SeedStatus(
         long sinceMillis,
         PeerProblem problem,
         Optional<NodeReport> report,
-        Optional<Sighting> sighting) {
-    /** Creates a status without a sighting. */
+        Optional<SignOfLife> signOfLife) {
+    /** Creates a status without a sign of life. */
     public SeedStatus(
             SeedNode seed,
             Optional<Handshake> handshake,
@@ -40,7 +40,7 @@ public record SeedStatus(
         this(seed, handshake, reached, sinceMillis, problem, report, Optional.empty());
     }
 
-    SeedStatus with(Sighting seen) {
+    SeedStatus with(SignOfLife seen) {
         return new SeedStatus(
                 seed, handshake, reached, sinceMillis, problem, report, Optional.of(seen));
     }
@@ -48,7 +48,7 @@ public record SeedStatus(
     /** Returns this status without the node that previously used this address. */
     SeedStatus withoutNode() {
         return new SeedStatus(
-                seed, Optional.empty(), false, sinceMillis, problem, Optional.empty(), sighting);
+                seed, Optional.empty(), false, sinceMillis, problem, Optional.empty(), signOfLife);
     }
 
     /** Returns whether the last attempt to connect has got no answer from a node. */
@@ -69,12 +69,12 @@ public record SeedStatus(
 
     /** Returns whether the node is known to run, even if this node cannot work with it. */
     public boolean isRunning() {
-        return sighting.isPresent() || (isTried() && !isAbsent());
+        return signOfLife.isPresent() || (isTried() && !isAbsent());
     }
 
     /** Returns why the node is unreachable, or why its connection is poor. */
     public Phrase reason() {
-        return sighting.map(Sighting::phrase).orElseGet(problem::phrase);
+        return signOfLife.map(SignOfLife::phrase).orElseGet(problem::phrase);
     }
 
     /**

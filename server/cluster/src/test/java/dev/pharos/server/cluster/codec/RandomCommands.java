@@ -189,7 +189,7 @@ final class RandomCommands {
                             list(() -> new HoldOwners(key(), Set.of(random.nextLong()))));
             case 0 -> new HoldCommand.Add(list(() -> Hold.of(key(), text())));
             case 1 -> new HoldCommand.Remove(list(this::key));
-            default -> new HoldCommand.Release(list(this::key));
+            default -> new HoldCommand.Discard(list(this::key));
         };
     }
 
@@ -260,7 +260,7 @@ final class RandomCommands {
                             name, claimant, random.nextLong(), random.nextBoolean());
             case 1 ->
                     new LockCommand.Renew(name, claimant, random.nextLong(), random.nextBoolean());
-            case 2 -> new LockCommand.Release(name, claimant);
+            case 2 -> new LockCommand.Unlock(name, claimant);
             case 3 -> new LockCommand.CancelWait(name, claimant);
             case 4 -> new LockCommand.Disconnect(session.connection());
             default -> new LockCommand.Expire(name, random.nextInt(3));

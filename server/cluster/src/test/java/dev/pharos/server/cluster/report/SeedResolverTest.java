@@ -29,7 +29,7 @@ final class SeedResolverTest {
         known.put(new NodeId("b"), address(2));
         List<SeedStatus> all = resolve(absent(2, "b"), reached(9, "b"));
         assertThat(all.getFirst().id()).isEmpty();
-        assertThat(all.getFirst().sighting()).contains(new Sighting.Moved(address(9)));
+        assertThat(all.getFirst().signOfLife()).contains(new SignOfLife.Moved(address(9)));
         assertThat(all.getLast()).isEqualTo(reached(9, "b"));
     }
 
@@ -48,16 +48,16 @@ final class SeedResolverTest {
 
         callers.put(new NodeId("b"), handshake("b", 9));
         assertThat(resolve(absent(2, "b")))
-                .containsExactly(absent(2, "b").with(new Sighting.Moved(address(9))));
+                .containsExactly(absent(2, "b").with(new SignOfLife.Moved(address(9))));
     }
 
     @Test
     void thisNodeKnowsThatItHasMoved() {
         known.put(SELF.id(), address(7));
-        assertThat(resolve(absent(7, "a")).getFirst().sighting())
-                .contains(new Sighting.Moved(address(1)));
+        assertThat(resolve(absent(7, "a")).getFirst().signOfLife())
+                .contains(new SignOfLife.Moved(address(1)));
         known.put(SELF.id(), address(1));
-        assertThat(resolve(absent(1, "a")).getFirst().sighting()).isEmpty();
+        assertThat(resolve(absent(1, "a")).getFirst().signOfLife()).isEmpty();
     }
 
     @Test
@@ -68,19 +68,19 @@ final class SeedResolverTest {
         List<SeedStatus> all =
                 resolve(absent(1, "x"), absent(2, "b"), absent(3, "c"), absent(4, "d"));
         assertThat(all.get(0).handshake()).contains(SELF);
-        assertThat(all.get(1).sighting()).contains(new Sighting.Running(7848));
-        assertThat(all.get(2).sighting()).contains(new Sighting.Standalone());
+        assertThat(all.get(1).signOfLife()).contains(new SignOfLife.Running(7848));
+        assertThat(all.get(2).signOfLife()).contains(new SignOfLife.Standalone());
         assertThat(all).map(SeedStatus::isRunning).containsExactly(true, true, true, false);
     }
 
     @Test
     void aNodeGetsTimeToConnectToThisNode() {
         nowMillis = 9_999;
-        assertThat(resolve(reached(2, "b")).getFirst().sighting()).isEmpty();
+        assertThat(resolve(reached(2, "b")).getFirst().signOfLife()).isEmpty();
         nowMillis = 10_000;
-        assertThat(resolve(reached(2, "b")).getFirst().sighting()).contains(new Sighting.OneWay());
+        assertThat(resolve(reached(2, "b")).getFirst().signOfLife()).contains(new SignOfLife.OneWay());
         callers.put(new NodeId("b"), handshake("b", 2));
-        assertThat(resolve(reached(2, "b")).getFirst().sighting()).isEmpty();
+        assertThat(resolve(reached(2, "b")).getFirst().signOfLife()).isEmpty();
     }
 
     private List<SeedStatus> resolve(SeedStatus... seeds) {

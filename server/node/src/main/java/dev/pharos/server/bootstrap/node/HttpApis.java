@@ -67,7 +67,7 @@ import dev.pharos.server.api.rpc.RpcDispatcher;
 import dev.pharos.server.api.transfer.ConfigTransfers;
 import dev.pharos.server.api.transfer.TransferEndpoints;
 import dev.pharos.server.api.udp.UdpSubscriptions;
-import dev.pharos.server.bootstrap.process.Release;
+import dev.pharos.server.bootstrap.process.ProductVersion;
 import dev.pharos.server.bootstrap.services.AccountServices;
 import dev.pharos.server.bootstrap.services.NodeServices;
 import dev.pharos.server.bootstrap.settings.AuthSettings;
@@ -184,7 +184,7 @@ public final class HttpApis {
         common.addAll(ofClients);
         common.addAll(accounts(accounts));
         common.addAll(features);
-        common.addAll(Operation.of("Links", new LinkEndpoints(links, Release::version)));
+        common.addAll(Operation.of("Links", new LinkEndpoints(links, ProductVersion::current)));
         common.addAll(
                 nodes(new ConnectedClients(node.view(), clients, connected), payloads, links));
         common.addAll(console.operations(clients, transfers, logins.reports()));

@@ -22,7 +22,7 @@ public final class OwnResources {
         Runtime process = Runtime.getRuntime();
         return new NodeResources(
                 self,
-                Release.version(),
+                ProductVersion.current(),
                 Duration.ofMillis(ManagementFactory.getRuntimeMXBean().getUptime()),
                 new Usage(process.totalMemory() - process.freeMemory(), process.maxMemory()),
                 stored.flatMap(file -> Optional.ofNullable(file.getParent()))

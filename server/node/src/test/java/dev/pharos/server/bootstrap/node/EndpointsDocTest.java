@@ -10,7 +10,7 @@ import dev.pharos.server.api.endpoint.Operation;
 import dev.pharos.server.api.endpoint.Operation.Variant;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.rpc.RpcAccess;
-import dev.pharos.server.bootstrap.process.Release;
+import dev.pharos.server.bootstrap.process.ProductVersion;
 import dev.pharos.server.fixtures.Tools;
 import dev.pharos.server.runtime.SystemRuntime;
 import dev.pharos.server.settings.SettingKeys;
@@ -70,7 +70,7 @@ final class EndpointsDocTest {
     void documentDescribesTheEndpoints() throws Exception {
         String document =
                 new String(
-                        OpenApi.document(node.operations(), "/nacos", Release.version()),
+                        OpenApi.document(node.operations(), "/nacos", ProductVersion.current()),
                         StandardCharsets.UTF_8);
         // One operation or schema on each line keeps differences readable.
         compare(

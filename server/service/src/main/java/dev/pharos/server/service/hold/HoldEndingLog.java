@@ -52,7 +52,7 @@ public record HoldEndingLog(CommandLog log, HeldConfigs held, AuditTrail audit)
     }
 
     private CompletionStage<Void> record(ConfigCommand.Remove remove) {
-        Object line = new HoldCommand.Release(List.of(remove.key())).declaration().line().get();
+        Object line = new HoldCommand.Discard(List.of(remove.key())).declaration().line().get();
         return audit.recordOnce(
                 new AuditStamp(remove.author(), remove.atMillis()), Phrase.of(line));
     }

@@ -46,7 +46,7 @@ public record HoldService(HeldConfigs held, CommandWriter writer) {
                         .gather(Gatherers.windowFixed(BATCH_MAX))
                         .toList()) {
             done =
-                    done.thenCompose(_ -> writer.append(caller, new HoldCommand.Release(batch)))
+                    done.thenCompose(_ -> writer.append(caller, new HoldCommand.Discard(batch)))
                             .thenAccept(_ -> {});
         }
         return done;

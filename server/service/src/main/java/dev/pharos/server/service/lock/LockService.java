@@ -200,7 +200,7 @@ public final class LockService implements AutoCloseable {
     }
 
     public CompletionStage<LockOutcome> release(Claim claim) {
-        return counted(claim, by -> new LockCommand.Release(claim.name(), by));
+        return counted(claim, by -> new LockCommand.Unlock(claim.name(), by));
     }
 
     public CompletionStage<LockOutcome> cancelWait(Claim claim) {

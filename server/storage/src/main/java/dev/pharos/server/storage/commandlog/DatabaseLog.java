@@ -145,7 +145,7 @@ public final class DatabaseLog implements DatabaseStore {
 
     @Override
     public NacosAccounts accounts(CommonAccounts common) {
-        return new AccountTables(writable, new AccountLock(), common, guard::isHolding);
+        return new AccountTables(writable, new AccountLock(), common, guard::awaitsOperator);
     }
 
     @Override

@@ -28,7 +28,7 @@ final class FailoverReport {
     private List<Long> refused = List.of();
 
     private long refusedSinceNanos;
-    private boolean isHolding;
+    private boolean awaitsOperator;
 
     FailoverReport(
             NodeRuntime runtime, Findings findings, String commandOptions, Duration catchUpTime) {
@@ -75,18 +75,18 @@ final class FailoverReport {
                         .with("server", place)
                         .with("reason", reason)
                         .with("options", commandOptions);
-        isHolding = true;
+        awaitsOperator = true;
         findings.report(finding);
         return new ReloadRefusedException(reason, finding.remedyText());
     }
 
-    synchronized boolean isHolding() {
-        return isHolding;
+    synchronized boolean awaitsOperator() {
+        return awaitsOperator;
     }
 
     synchronized void release() {
         findings.withdraw(FindingKind.FAILOVER_HELD, PLACE.english());
         refused = List.of();
-        isHolding = false;
+        awaitsOperator = false;
     }
 }

@@ -38,7 +38,7 @@ record FailoverRule(int addresses, List<ServerState> servers, long databaseId, P
     static final Phrase BEHIND = new Phrase("it lacks changes that the nodes have");
 
     private static final Comparator<Verdict> BEST_FIRST =
-            Comparator.comparing((Verdict one) -> one instanceof Verdict.Hold)
+            Comparator.comparing((Verdict one) -> one instanceof Verdict.Refuse)
                     .thenComparing(one -> one instanceof Verdict.FailOver)
                     .thenComparingLong(one -> -one.server().writers())
                     .thenComparingLong(one -> -one.server().recorded().term())
@@ -64,11 +64,11 @@ record FailoverRule(int addresses, List<ServerState> servers, long databaseId, P
                         ? server.data() == Data.EMPTY && !isPrimary
                         : !hasOwnDatabase(server);
         if (lacksData && !haveAllAnswered() && server.writers() == 0) {
-            return new Verdict.Hold(server, UNREACHABLE);
+            return new Verdict.Refuse(server, UNREACHABLE);
         }
         // A server outside its group gets no writes, unless an operator has chosen it.
         if (server.role() == Role.OUTSIDE_GROUP && !isPrimary) {
-            return new Verdict.Hold(server, OUTSIDE_GROUP);
+            return new Verdict.Refuse(server, OUTSIDE_GROUP);
         }
         // ReloadGuard decides about another database.
         if (!hasOwnDatabase(server)) {
@@ -80,31 +80,31 @@ record FailoverRule(int addresses, List<ServerState> servers, long databaseId, P
     private Verdict stayWith(ServerState server) {
         // A primary that has become a replica has lost its proof.
         if (server.role() == Role.REPLICA && !primary.isReplica() && addresses > 1) {
-            return new Verdict.Hold(server, REPLICA);
+            return new Verdict.Refuse(server, REPLICA);
         }
         // A single primary that is behind has loaded an older dump, and the nodes follow it. But
         // another member of a group, or a server that does not answer, may have the changes.
         boolean mayBeElsewhere = server.role() == Role.MEMBER || !haveAllAnswered();
         return server.data() == Data.BEHIND && mayBeElsewhere && server.writers() == 0
-                ? new Verdict.Hold(server, BEHIND)
+                ? new Verdict.Refuse(server, BEHIND)
                 : new Verdict.Use(server);
     }
 
     private Verdict changeTo(ServerState server) {
         if (server.wasReplacedBy(primary) && !server.recorded().succeeds(primary)) {
-            return new Verdict.Hold(server, REPLACED);
+            return new Verdict.Refuse(server, REPLACED);
         }
         // The only address must lead to the server, or the server must prove its role.
         boolean isProven = server.role() == Role.MEMBER || server.role() == Role.PRIMARY;
         if (addresses > 1 && !isProven && !isFirstChoice(server)) {
-            return new Verdict.Hold(server, server.role() == Role.REPLICA ? REPLICA : UNPROVEN);
+            return new Verdict.Refuse(server, server.role() == Role.REPLICA ? REPLICA : UNPROVEN);
         }
         // The server must have every change, and must know every failover. If an operator has
         // replaced the database, the new database need not have the old records of failovers.
         boolean hasMissedFailover =
                 server.recorded().term() < primary.term() && !server.recorded().succeeds(primary);
         if (primary.term() > 0 && (server.data() == Data.BEHIND || hasMissedFailover)) {
-            return new Verdict.Hold(server, BEHIND);
+            return new Verdict.Refuse(server, BEHIND);
         }
         return new Verdict.FailOver(server);
     }

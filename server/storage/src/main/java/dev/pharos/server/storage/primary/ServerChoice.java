@@ -140,7 +140,7 @@ public final class ServerChoice {
         }
         Verdict verdict = best.get();
         connector.use(verdict.server().address());
-        if (verdict instanceof Verdict.Hold(var server, var reason)) {
+        if (verdict instanceof Verdict.Refuse(var server, var reason)) {
             throw report.refuse(placeOf(server), server, reason);
         }
         Optional<Phrase> objection = agreement.objection(rule, verdict, survey.peers());
@@ -283,8 +283,8 @@ public final class ServerChoice {
     }
 
     /** Returns whether a failover waits for an operator. Thread-safe. */
-    public boolean isHolding() {
-        return report.isHolding();
+    public boolean awaitsOperator() {
+        return report.awaitsOperator();
     }
 
     /**
@@ -299,11 +299,11 @@ public final class ServerChoice {
         Verdict verdict = rule.decide().orElseThrow(() -> SqlErrors.mostUseful(failures.values()));
         ServerState server = verdict.server();
         long term = rule.primary().term();
-        if (verdict instanceof Verdict.Hold(var _, var reason) && !report.isHolding()) {
+        if (verdict instanceof Verdict.Refuse(var _, var reason) && !report.awaitsOperator()) {
             throw new ServerRefusedException(reason);
         }
         Optional<Primary> next = Optional.empty();
-        if (report.isHolding() || (verdict instanceof Verdict.FailOver && term > 0)) {
+        if (report.awaitsOperator() || (verdict instanceof Verdict.FailOver && term > 0)) {
             survey.requireNewest();
             agreement.obtainPromises(server.name());
             next = Optional.of(server.asPrimary(term + 1));

@@ -13,5 +13,5 @@ sealed interface Verdict {
     record FailOver(ServerState server) implements Verdict {}
 
     /** The evidence is missing, so only an operator can make the server the primary. */
-    record Hold(ServerState server, Phrase reason) implements Verdict {}
+    record Refuse(ServerState server, Phrase reason) implements Verdict {}
 }

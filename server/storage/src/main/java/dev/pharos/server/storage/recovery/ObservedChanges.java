@@ -9,7 +9,7 @@ import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.config.HistoryGap;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.config.HistoryRow.Operation;
-import dev.pharos.core.config.HistoryRow.Release;
+import dev.pharos.core.config.HistoryRow.VersionKey;
 import dev.pharos.core.config.HistoryRow.RowWithBody;
 import dev.pharos.core.model.BuiltInUsers;
 import dev.pharos.core.model.ConfigKey;
@@ -94,7 +94,7 @@ public record ObservedChanges(List<Change> changes, Optional<HistoryGap> gap, lo
         Map<ConfigKey, Long> newestKnown = new HashMap<>();
         served.history().forEach(row -> newestKnown.merge(row.key(), row.number(), Math::max));
         long oldestKnown = served.history().stream().mapToLong(HistoryRow::number).min().orElse(0);
-        Set<Release> withNewRows =
+        Set<VersionKey> withNewRows =
                 unknown.stream()
                         .filter(
                                 row ->
@@ -102,8 +102,8 @@ public record ObservedChanges(List<Change> changes, Optional<HistoryGap> gap, lo
                                                 >= newestKnown.getOrDefault(row.key(), oldestKnown))
                         .map(HistoryRow::release)
                         .collect(Collectors.toSet());
-        Set<Release> lost = versions(replaced).keySet();
-        Map<Release, Version> left = versions(tables.views());
+        Set<VersionKey> lost = versions(replaced).keySet();
+        Map<VersionKey, Version> left = versions(tables.views());
         List<Change> changes = new ArrayList<>();
         versions(served.views())
                 .forEach(
@@ -122,12 +122,12 @@ public record ObservedChanges(List<Change> changes, Optional<HistoryGap> gap, lo
         return changes;
     }
 
-    private static Map<Release, Version> versions(List<ConfigView> views) {
-        Map<Release, Version> all = new LinkedHashMap<>();
+    private static Map<VersionKey, Version> versions(List<ConfigView> views) {
+        Map<VersionKey, Version> all = new LinkedHashMap<>();
         for (ConfigView view : views) {
-            view.formal().ifPresent(one -> all.put(new Release(view.key(), ""), new Main(one)));
+            view.formal().ifPresent(one -> all.put(new VersionKey(view.key(), ""), new Main(one)));
             for (GrayRelease gray : view.grays()) {
-                all.put(new Release(view.key(), gray.rule().name()), new Gray(view.key(), gray));
+                all.put(new VersionKey(view.key(), gray.rule().name()), new Gray(view.key(), gray));
             }
         }
         return all;
@@ -174,7 +174,7 @@ public record ObservedChanges(List<Change> changes, Optional<HistoryGap> gap, lo
         // The queries below must see everything that was committed before the lock.
         session.rollback();
         ChangeLog.Head head = ChangeLog.lock(session);
-        Set<Release> recorded = tables.changedAfter(session, lastRow);
+        Set<VersionKey> recorded = tables.changedAfter(session, lastRow);
         var stamp = new AuditStamp(AUTHOR, clock.applyAsLong(head.nowMillis()));
         List<RowWithBody> rows =
                 Stream.concat(

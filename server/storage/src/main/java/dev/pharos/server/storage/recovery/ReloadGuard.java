@@ -39,7 +39,7 @@ public final class ReloadGuard {
     private final Findings findings;
     private final ConfigReplica replica;
     private volatile long knownId;
-    private volatile boolean isHolding;
+    private volatile boolean awaitsOperator;
 
     public ReloadGuard(LocalCopy copy, Findings findings, ConfigReplica replica) {
         this.replica = replica;
@@ -61,8 +61,8 @@ public final class ReloadGuard {
      * Returns whether the node has refused to reload the tables and is waiting for an operator's
      * decision. Thread-safe.
      */
-    public boolean isHolding() {
-        return isHolding;
+    public boolean awaitsOperator() {
+        return awaitsOperator;
     }
 
     /**
@@ -137,15 +137,15 @@ public final class ReloadGuard {
      * the database again.
      */
     public void release() {
-        if (isHolding) {
-            isHolding = false;
+        if (awaitsOperator) {
+            awaitsOperator = false;
             findings.withdraw(FindingKind.DATABASE_REPLACED, PLACE.english());
             findings.withdraw(FindingKind.REMOVALS_HELD, PLACE.english());
         }
     }
 
     private ReloadRefusedException hold(Findings.Finding finding, Phrase cause) {
-        isHolding = true;
+        awaitsOperator = true;
         findings.withdraw(
                 finding.kind() == FindingKind.DATABASE_REPLACED
                         ? FindingKind.REMOVALS_HELD

@@ -80,7 +80,7 @@ public record TableRecovery(
     }
 
     private synchronized int decide(Rewrite rewrite) {
-        if (!guard.isHolding() && !choice.isHolding()) {
+        if (!guard.awaitsOperator() && !choice.awaitsOperator()) {
             Phrase inSync =
                     new Phrase(
                             "this node is in sync with the database, so there is nothing to"
@@ -97,7 +97,7 @@ public record TableRecovery(
             ChangeLog.repair(session);
             session.commit();
             TableRewriter rewriter = new TableRewriter(session);
-            if (!guard.isHolding() && decision.hasAllChanges()) {
+            if (!guard.awaitsOperator() && decision.hasAllChanges()) {
                 // Nothing is lost, so the database keeps its id and its own changes.
                 rewriter.commitFailover(decision.primary());
                 awaitFollowed();
@@ -193,7 +193,7 @@ public record TableRecovery(
 
     private Decision openWritable() throws SQLException {
         // While the first choice of a server is held, no member can report its database.
-        if (!cluster.isWaiting() || !choice.isHolding()) {
+        if (!cluster.isWaiting() || !choice.awaitsOperator()) {
             Connector.requireClusterStore(cluster);
         }
         Decision decision = choice.openForOperator();

@@ -5,7 +5,7 @@ import dev.pharos.core.config.CommitStamp;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.Configuration.AuditStamp;
 import dev.pharos.core.config.HistoryRow;
-import dev.pharos.core.config.HistoryRow.Release;
+import dev.pharos.core.config.HistoryRow.VersionKey;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.spi.store.HistoryArchive;
@@ -64,7 +64,7 @@ public record HistoryTable(TableColumns columns) {
                 "SELECT nid FROM " + NAME + " ORDER BY nid DESC LIMIT 1 OFFSET " + (LOADED_MAX - 1);
         long first = session.findNumber(sql).orElse(0L);
         List<HistoryRow> rows = new ArrayList<>();
-        Map<Release, AuditStamp> published = new HashMap<>();
+        Map<VersionKey, AuditStamp> published = new HashMap<>();
         session.eachSmall(
                 selectRows("OCTET_LENGTH(content)", "nid >= ?"),
                 row -> rows.add(read(row, published)),
@@ -145,8 +145,8 @@ public record HistoryTable(TableColumns columns) {
     }
 
     /** Returns the releases that have a row with a higher number. */
-    Set<Release> changedAfter(Session session, long number) throws SQLException {
-        Set<Release> releases = new HashSet<>();
+    Set<VersionKey> changedAfter(Session session, long number) throws SQLException {
+        Set<VersionKey> releases = new HashSet<>();
         scan(session, "nid > ?", _ -> true, row -> releases.add(row.release()), number);
         return releases;
     }
@@ -225,7 +225,7 @@ public record HistoryTable(TableColumns columns) {
             Consumer<HistoryRow> consumer,
             Object... values)
             throws SQLException {
-        Map<Release, AuditStamp> published = new HashMap<>();
+        Map<VersionKey, AuditStamp> published = new HashMap<>();
         session.each(
                 selectRows("0", condition),
                 found -> Optional.of(read(found, published)).filter(isExact).ifPresent(consumer),
@@ -238,8 +238,8 @@ public record HistoryTable(TableColumns columns) {
      * @param published the author and time of the previous change of each main version and each
      *     gray release. This method updates the map.
      */
-    private HistoryRow read(ResultRow row, Map<Release, AuditStamp> published) throws SQLException {
-        Release release = new Release(row.key(), row.text(6));
+    private HistoryRow read(ResultRow row, Map<VersionKey, AuditStamp> published) throws SQLException {
+        VersionKey release = new VersionKey(row.key(), row.text(6));
         ExtInfo info = ExtInfo.read(row.text(7));
         HistoryRow.Operation operation =
                 HistoryRow.Operation.ofLetter(row.text(8).strip())

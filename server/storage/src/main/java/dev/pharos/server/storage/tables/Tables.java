@@ -22,7 +22,7 @@ import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.config.Configuration;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.config.HistoryRow;
-import dev.pharos.core.config.HistoryRow.Release;
+import dev.pharos.core.config.HistoryRow.VersionKey;
 import dev.pharos.core.config.NamespaceDefinition;
 import dev.pharos.core.config.PublicationReceipt;
 import dev.pharos.core.model.ConfigKey;
@@ -301,7 +301,7 @@ public final class Tables {
     }
 
     /** Returns the releases that have a history row with a higher number. */
-    public Set<Release> changedAfter(Session session, long row) throws SQLException {
+    public Set<VersionKey> changedAfter(Session session, long row) throws SQLException {
         return history.changedAfter(session, row);
     }
 

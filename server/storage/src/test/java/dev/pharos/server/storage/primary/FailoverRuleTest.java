@@ -51,7 +51,7 @@ final class FailoverRuleTest {
         return new FailoverRule(addresses, List.of(servers), primary.databaseId(), primary);
     }
 
-    private static String hold(int address, Phrase reason) {
+    private static String refuse(int address, Phrase reason) {
         return "hold " + address + ": " + reason.english();
     }
 
@@ -84,11 +84,11 @@ final class FailoverRuleTest {
                 argumentSet(
                         "a promoted server that is behind",
                         rule(2, FIRST, at(1, PRIMARY, FIRST, BEHIND)),
-                        hold(1, FailoverRule.BEHIND)),
+                        refuse(1, FailoverRule.BEHIND)),
                 argumentSet(
                         "a writable replica",
                         rule(2, FIRST, at(1, REPLICA, FIRST, COMPLETE)),
-                        hold(1, FailoverRule.REPLICA)),
+                        refuse(1, FailoverRule.REPLICA)),
                 argumentSet(
                         "a server without proof, although all servers answer",
                         rule(
@@ -96,11 +96,11 @@ final class FailoverRuleTest {
                                 FIRST,
                                 at(0, READ_ONLY, FIRST, COMPLETE),
                                 at(1, UNKNOWN, FIRST, COMPLETE)),
-                        hold(1, FailoverRule.UNPROVEN)),
+                        refuse(1, FailoverRule.UNPROVEN)),
                 argumentSet(
                         "a former primary",
                         rule(2, SECOND, at(0, UNKNOWN, FIRST, COMPLETE)),
-                        hold(0, FailoverRule.REPLACED)),
+                        refuse(0, FailoverRule.REPLACED)),
                 argumentSet(
                         "a former primary that has replicated, and was promoted again",
                         rule(2, SECOND, at(0, PRIMARY, SECOND, COMPLETE)),
@@ -108,7 +108,7 @@ final class FailoverRuleTest {
                 argumentSet(
                         "a primary that has become a replica",
                         rule(2, FIRST, at(0, REPLICA, FIRST, COMPLETE)),
-                        hold(0, FailoverRule.REPLICA)),
+                        refuse(0, FailoverRule.REPLICA)),
                 argumentSet(
                         "a primary that has become a replica of a promoted server",
                         rule(
@@ -132,7 +132,7 @@ final class FailoverRuleTest {
                 argumentSet(
                         "a primary that is behind while another server is down",
                         rule(2, FIRST, at(0, PRIMARY, FIRST, BEHIND)),
-                        hold(0, FailoverRule.BEHIND)),
+                        refuse(0, FailoverRule.BEHIND)),
                 argumentSet(
                         "a primary that is behind, to which another node writes",
                         rule(2, FIRST, at(0, PRIMARY, FIRST, BEHIND, 1)),
@@ -144,15 +144,15 @@ final class FailoverRuleTest {
                 argumentSet(
                         "the only address has moved to a server that is behind",
                         rule(1, SECOND, at(0, PRIMARY, SECOND, BEHIND)),
-                        hold(0, FailoverRule.BEHIND)),
+                        refuse(0, FailoverRule.BEHIND)),
                 argumentSet(
                         "the only address has moved back to a former primary",
                         rule(1, SECOND, at(0, PRIMARY, FIRST, COMPLETE)),
-                        hold(0, FailoverRule.REPLACED)),
+                        refuse(0, FailoverRule.REPLACED)),
                 argumentSet(
                         "the only address leads to a server outside its group",
                         rule(1, GROUP, at(0, OUTSIDE_GROUP, GROUP, COMPLETE)),
-                        hold(0, FailoverRule.OUTSIDE_GROUP)),
+                        refuse(0, FailoverRule.OUTSIDE_GROUP)),
                 argumentSet(
                         "an operator has chosen a server outside its group",
                         rule(2, FIRST, at(0, OUTSIDE_GROUP, FIRST, COMPLETE)),
@@ -168,7 +168,7 @@ final class FailoverRuleTest {
                 argumentSet(
                         "a member that is behind",
                         rule(1, GROUP, at(0, MEMBER, GROUP, BEHIND)),
-                        hold(0, FailoverRule.BEHIND)),
+                        refuse(0, FailoverRule.BEHIND)),
                 argumentSet(
                         "the member that the other nodes use",
                         rule(
@@ -180,7 +180,7 @@ final class FailoverRuleTest {
                 argumentSet(
                         "another database while a server is down",
                         rule(2, FIRST, at(1, PRIMARY, FOREIGN, COMPLETE)),
-                        hold(1, FailoverRule.UNREACHABLE)),
+                        refuse(1, FailoverRule.UNREACHABLE)),
                 argumentSet(
                         "another database beside the read-only own database",
                         rule(
@@ -212,11 +212,11 @@ final class FailoverRuleTest {
                 argumentSet(
                         "a first start while the first address is down",
                         rule(2, NONE, at(1, UNKNOWN, NONE, COMPLETE)),
-                        hold(1, FailoverRule.UNPROVEN)),
+                        refuse(1, FailoverRule.UNPROVEN)),
                 argumentSet(
                         "a first start with an empty database while a server is down",
                         rule(2, NONE, at(0, PRIMARY, NONE, EMPTY)),
-                        hold(0, FailoverRule.UNREACHABLE)));
+                        refuse(0, FailoverRule.UNREACHABLE)));
     }
 
     @ParameterizedTest
@@ -230,7 +230,7 @@ final class FailoverRuleTest {
         return switch (verdict) {
             case Verdict.Use(var server) -> "use " + server.address();
             case Verdict.FailOver(var server) -> "fail over " + server.address();
-            case Verdict.Hold(var server, var reason) -> hold(server.address(), reason);
+            case Verdict.Refuse(var server, var reason) -> refuse(server.address(), reason);
         };
     }
 

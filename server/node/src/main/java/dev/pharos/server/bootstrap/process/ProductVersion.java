@@ -6,13 +6,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 
-/** The release of Pharos that is running. */
-public final class Release {
-    private Release() {}
+/** The version of Pharos that is running. */
+public final class ProductVersion {
+    private ProductVersion() {}
 
     /** Returns the version, from a resource that the build writes. */
-    public static String version() {
-        try (InputStream version = Release.class.getResourceAsStream("version.txt")) {
+    public static String current() {
+        try (InputStream version = ProductVersion.class.getResourceAsStream("version.txt")) {
             return version == null ? "unknown" : new String(version.readAllBytes(), UTF_8).strip();
         } catch (IOException e) {
             throw new UncheckedIOException("version.txt", e);

@@ -11,5 +11,5 @@ import dev.pharos.core.model.NodeId;
  * @param wasUnconfirmed whether the instance was listed beyond its usual timeout
  * @param home the client's node, if the cause is {@link LossCause#NODE_UNREACHABLE}
  */
-public record Release(
+public record ExpiryDecision(
         ClientId client, LossCause cause, Verdict verdict, boolean wasUnconfirmed, NodeId home) {}

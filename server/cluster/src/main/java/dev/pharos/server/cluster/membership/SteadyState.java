@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Only one thread at a time may call {@link #observe}. The other methods are thread-safe.
  */
-final class Steadiness {
+final class SteadyState {
     /** The cluster is steady after this much time without a change. */
     static final Duration UNCHANGED_FOR = Duration.ofSeconds(5);
 
@@ -26,7 +26,7 @@ final class Steadiness {
     /** A cached status. It is valid until the next change of the cluster. */
     private record SteadyStatus(long changedMillis, Cluster cluster) {}
 
-    Steadiness(NodeRuntime runtime) {
+    SteadyState(NodeRuntime runtime) {
         this.runtime = runtime;
         this.changedMillis = runtime.steadyMillis();
     }
