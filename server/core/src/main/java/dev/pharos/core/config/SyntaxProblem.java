@@ -32,7 +32,7 @@ public record SyntaxProblem(String format, int line, int column, String reason) 
 
     /** Returns the reason as a text that can be translated. */
     public Phrase reasonText() {
-        return ForeignText.of(reason, SyntaxReasons.ALL);
+        return SyntaxReasons.phraseOf(reason);
     }
 
     @Override

@@ -1,16 +1,20 @@
 package dev.pharos.core.config;
 
+import dev.pharos.core.model.ForeignText;
+import java.util.stream.Collectors;
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
+import java.util.Arrays;
 import dev.pharos.core.model.Phrase;
 import java.util.List;
 
 /**
- * The reasons for syntax errors that have a translation. A change request stores only the English
+ * Pharos' own reasons for syntax errors. A change request stores only the English
  * reason, so the translation is found by comparing that reason with these templates.
  */
 final class SyntaxReasons {
-    static final List<Phrase> ALL =
+    private static final List<Phrase> ALL =
             List.of(
-                    // The reasons that Pharos writes itself.
                     new Phrase("details are hidden because the content is secret"),
                     new Phrase("the encoding {name} is unknown"),
                     new Phrase(
@@ -40,52 +44,32 @@ final class SyntaxReasons {
                     new Phrase("unexpected text after the end of the JSON value"),
                     new Phrase(
                             "the JSON object contains no values, and Spring Cloud Alibaba cannot"
-                                    + " load such an object"),
-                    // The most common reasons of SnakeYAML.
-                    new Phrase("mapping values are not allowed here"),
-                    new Phrase("sequence entries are not allowed here"),
-                    new Phrase("could not find expected ':'"),
-                    new Phrase("found unexpected end of stream"),
-                    new Phrase("expected <block end>, but found …"),
-                    new Phrase("expected ',' or ']', but got …"),
-                    new Phrase("expected ',' or '}', but got …"),
-                    new Phrase("expected the node content, but found …"),
-                    new Phrase("found character {character} that cannot start any token. …"),
-                    new Phrase("found unknown escape character {character}"),
-                    // The most common reasons of Jackson.
-                    new Phrase(
-                            "Unexpected character ({character} (code {code})): was expecting"
-                                    + " double-quote to start field name"),
-                    new Phrase(
-                            "Unexpected character ({character} (code {code})): was expecting comma"
-                                    + " to separate Object entries"),
-                    new Phrase(
-                            "Unexpected character ({character} (code {code})): was expecting comma"
-                                    + " to separate Array entries"),
-                    new Phrase(
-                            "Unexpected character ({character} (code {code})): was expecting a"
-                                    + " colon to separate field name and value"),
-                    new Phrase("Unexpected character ({character} (code {code})): expected a …"),
-                    new Phrase("Unexpected close marker {found}: expected {expected}"),
-                    new Phrase("Unexpected end-of-input…"),
-                    new Phrase("Unrecognized token {token}: was expecting …"),
-                    // The most common reasons of the XML parser.
-                    new Phrase(
-                            "The element type \"{name}\" must be terminated by the matching end-tag"
-                                    + " \"{tag}\"."),
-                    new Phrase(
-                            "XML document structures must start and end within the same entity."),
-                    new Phrase("Premature end of file."),
-                    new Phrase("Content is not allowed in prolog."),
-                    new Phrase("Content is not allowed in trailing section."),
-                    new Phrase(
-                            "The markup in the document following the root element must be"
-                                    + " well-formed."),
-                    new Phrase(
-                            "The reference to entity \"{name}\" must end with the ';' delimiter."),
-                    new Phrase(
-                            "The entity name must immediately follow the '&' in the entity"
-                                    + " reference."));
+                                    + " load such an object"));
+
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{[a-z]+}");
 
     private SyntaxReasons() {}
+
+    /** Translates a reason of Pharos, and quotes the reason of a parser. */
+    static Phrase phraseOf(String reason) {
+        for (Phrase template : ALL) {
+            Matcher values = patternOf(template).matcher(reason);
+            if (values.matches()) {
+                Phrase filled = template;
+                for (int i = 0; i < values.groupCount(); i++) {
+                    filled = filled.with(template.placeholders().get(i), values.group(i + 1));
+                }
+                return filled;
+            }
+        }
+        return ForeignText.of(reason);
+    }
+
+    private static Pattern patternOf(Phrase template) {
+        return Pattern.compile(
+                Arrays.stream(PLACEHOLDER.split(template.english(), -1))
+                        .map(Pattern::quote)
+                        .collect(Collectors.joining("(.*)")),
+                Pattern.DOTALL);
+    }
 }

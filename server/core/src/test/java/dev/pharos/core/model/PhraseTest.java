@@ -42,11 +42,7 @@ final class PhraseTest {
     }
 
     @Test
-    void namesACommonCauseAndQuotesOtherWordsOfALibrary() {
-        assertThat(Phrase.messageOf(new IOException("Connection refused")))
-                .isEqualTo(new Phrase("Connection refused", "连接被拒绝"));
-        assertThat(Phrase.messageOf(new UnknownHostException("db")))
-                .isEqualTo(new Phrase("db", "无法解析主机名（原始错误信息：“db”）"));
+    void quotesTheWordsOfALibrary() {
         assertThat(Phrase.messageOf(new IOException("EIO")))
                 .isEqualTo(new Phrase("EIO", "原始错误信息：“EIO”"));
         assertThat(Phrase.of(new IOException("EIO")))
@@ -61,14 +57,6 @@ final class PhraseTest {
         FaultException own = FaultException.notFound(Fault.Topic.SERVICE, "a");
         assertThat(Phrase.messageOf(new IOException(own.getMessage(), own)))
                 .isEqualTo(own.phrase());
-    }
-
-    @Test
-    void translatesAParsersMessageWithItsTemplate() {
-        List<Phrase> templates = List.of(new Phrase("no {name} (…", "没有 {name}"));
-        assertThat(ForeignText.of("no $1 (why)", templates))
-                .isEqualTo(new Phrase("no $1 (why)", "没有 $1"));
-        assertThat(ForeignText.of("yes", templates).chinese()).isEqualTo("原始错误信息：“yes”");
     }
 
     @Test
@@ -140,7 +128,7 @@ final class PhraseTest {
 
     @Test
     void readsTheEnglishFailureOfAnOlderRelease() {
-        assertThat(ForeignText.ofStored("Connection refused").chinese()).isEqualTo("连接被拒绝");
+        assertThat(ForeignText.ofStored("EIO").chinese()).isEqualTo("原始错误信息：“EIO”");
         assertThat(ForeignText.ofStored("").chinese()).isEmpty();
     }
 }

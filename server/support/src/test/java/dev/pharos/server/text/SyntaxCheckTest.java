@@ -67,62 +67,14 @@ final class SyntaxCheckTest {
     }
 
     @Test
-    void translatesTheCommonReasons() {
-        assertTranslated(
-                "yaml",
-                "a: 1\n b: 2",
-                "a:\n\tb: 2",
-                "a: 1\na: 2",
-                "a:\n- on: push",
-                "b: !!int x",
-                "a: &a [*a]",
-                "a: *all",
-                "b: \u0001",
-                "a: 1\nb\nc: 1",
-                "a: \"x",
-                "a:\n  b: 1\n c: 2",
-                "a: [1",
-                "a: {b: 1",
-                "a: @x@",
-                "a: \"\\q\"",
-                "a: - b",
-                "a: [");
-        assertTranslated(
-                "json",
-                "{\"a\": 1,}",
-                "[] {}",
-                "{\"a\": [",
-                "1",
-                "{}",
-                "{\"a\": 1 \"b\": 2}",
-                "[1 2]",
-                "{\"a\" 1}",
-                "[1,]",
-                "[1}",
-                "[abc]");
-        assertTranslated(
-                "xml",
-                "<a><b></a>",
-                "<a>",
-                "x",
-                "<a/>x",
-                "<a/><b/>",
-                "<a>&b</a>",
-                "<a>& </a>",
-                "<?xml version=\"1.0\" encoding=\"x\"?><a/>");
-        assertTranslated("properties", "a=\\user");
+    void translatesItsOwnReasonsAndQuotesTheReasonsOfAParser() {
+        assertThat(reasonInChinese("yaml", "port: 1\nport: 2")).contains("port").doesNotContain("twice");
+        assertThat(reasonInChinese("properties", "a=\\user")).doesNotContain("原始错误信息");
+        assertThat(reasonInChinese("xml", "x")).isEqualTo("原始错误信息：“Content is not allowed in prolog.”");
     }
 
-    private static void assertTranslated(String type, String... texts) {
-        assertThat(texts)
-                .allSatisfy(
-                        text ->
-                                assertThat(
-                                                SyntaxCheck.check(type, text)
-                                                        .orElseThrow()
-                                                        .reasonText()
-                                                        .chinese())
-                                        .doesNotContain("原始错误信息"));
+    private static String reasonInChinese(String type, String text) {
+        return SyntaxCheck.check(type, text).orElseThrow().reasonText().chinese();
     }
 
     @Test

@@ -219,17 +219,13 @@ public final class FindingEvents {
     }
 
     /**
-     * Returns the cause of a finding without the error text of a database or a library. For a
-     * common error, such as a refused connection, the result names that error in fixed words.
+     * Returns the cause of a finding without the error text of a database or a library.
      */
     static Phrase cause(Finding finding) {
         if (!quotes(finding.kind().cause())) {
             return finding.causeText();
         }
-        List<Phrase> clauses = new ArrayList<>(List.of(finding.problem().headline()));
-        ForeignText.causeIn(finding.problem().details().english()).ifPresent(clauses::add);
-        clauses.add(WITHHELD);
-        return Phrase.clauses(clauses);
+        return Phrase.clauses(List.of(finding.problem().headline(), WITHHELD));
     }
 
     private static boolean quotes(Statement template) {

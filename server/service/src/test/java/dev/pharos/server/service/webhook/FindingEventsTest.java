@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 final class FindingEventsTest {
     @Test
-    void namesACommonCauseButNeverQuotesTheError() {
+    void neverQuotesTheError() {
         assertThat(cause(FindingKind.DATABASE_UNREACHABLE, "secret: Connection refused"))
                 .isEqualTo(
                         FindingKind.DATABASE_UNREACHABLE
@@ -16,9 +16,8 @@ final class FindingEventsTest {
                                 .headline()
                                 .plus(
                                         new Phrase(
-                                                "; the connection was refused; run `pharos doctor`"
-                                                        + " for details",
-                                                "；连接被拒绝；详情见 `pharos doctor`")));
+                                                "; run `pharos doctor` for details",
+                                                "；详情见 `pharos doctor`")));
         assertThat(cause(FindingKind.DATABASE_UNREACHABLE, "secret").english())
                 .startsWith("the database is unreachable")
                 .doesNotContain("secret");
