@@ -232,9 +232,8 @@ final class CliMainTest {
                                     "",
                                     "pharos: "
                                             + latin
-                                            + " is not valid UTF-8 text: byte 3 of the file is"
-                                            + " 0xe9; it looks like windows-1252 (--encoding"
-                                            + " windows-1252 converts it)\n"));
+                                            + " is not valid UTF-8 text (name its encoding with an"
+ + " option such as --encoding GBK)\n"));
         }
         assertThat(runAtServer("config", "get", "latin").status()).isEqualTo(1);
         assertThat(runAtServer("config", "put", "latin", latin + "x").err())
@@ -242,56 +241,16 @@ final class CliMainTest {
     }
 
     @Test
-    void namesTheEncodingOfAFileAndConvertsFromIt() throws IOException {
-        String text = "name=订单服务\n";
-        for (String encoding : List.of("GBK", "UTF-16LE", "UTF-16BE")) {
+    void convertsAFileFromTheNamedEncoding() throws IOException {
+        String text = "name=名前\n";
+        for (String encoding : List.of("GBK", "UTF-16LE", "UTF-16BE", "Big5", "Shift_JIS")) {
             byte[] bytes = text.getBytes(Charset.forName(encoding));
             String file = Files.write(folder.resolve(encoding), bytes).toString();
-            assertThat(runAtServer("config", "put", "converted", file).err())
-                    .startsWith("pharos: " + file + " is not valid UTF-8 text: byte ")
-                    .endsWith(
-                            "looks like "
-                                    + encoding
-                                    + " (--encoding "
-                                    + encoding
-                                    + " converts it)\n");
-            assertThat(
-                            runAtServer("config", "put", "converted", file, "--encoding", encoding)
-                                    .status())
-                    .isZero();
-            assertThat(runAtServer("config", "get", "converted").out()).isEqualTo(text);
+            assertThat(runAtServer("config", "put", encoding, file, "--encoding", encoding).status()).isZero();
+            assertThat(runAtServer("config", "get", encoding).out()).isEqualTo(text);
         }
-        String little = folder.resolve("UTF-16LE").toString();
-        assertThat(
-                        runAtServer("config", "put", "converted", little, "--encoding", "UTF-16")
-                                .status())
-                .isZero();
-        assertThat(runAtServer("config", "get", "converted").out()).isEqualTo(text);
         assertThat(runAtServer("config", "put", "converted", file("x"), "--encoding", "GKB").err())
                 .startsWith("pharos: --encoding: GKB (expected: ");
-    }
-
-    @Test
-    void recommendsNoEncodingThatWouldGarbleAFile() throws IOException {
-        for (String encoding : List.of("Big5", "Shift_JIS")) {
-            String text = encoding.equals("Big5") ? "名稱=訂單服務\n" : "名前=サービス\n";
-            byte[] bytes = text.getBytes(Charset.forName(encoding));
-            String file = Files.write(folder.resolve(encoding), bytes).toString();
-            assertThat(runAtServer("config", "put", "foreign", file).err())
-                    .endsWith(" (give its encoding with --encoding NAME)\n");
-            assertThat(
-                            runAtServer("config", "put", "foreign", file, "--encoding", encoding)
-                                    .status())
-                    .isZero();
-            assertThat(runAtServer("config", "get", "foreign").out()).isEqualTo(text);
-        }
-        String unicode = file("名称=订单服务\n");
-        for (String encoding : List.of("GBK", "UTF-16LE")) {
-            assertThat(
-                            runAtServer("config", "put", "unicode", unicode, "--encoding", encoding)
-                                    .err())
-                    .endsWith(" is text in UTF-8 already (leave out --encoding)\n");
-        }
     }
 
     @Test

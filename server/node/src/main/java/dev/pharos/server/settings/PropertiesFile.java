@@ -17,7 +17,7 @@ import java.util.Properties;
  * Reads a properties file, and records the line number of each entry.
  *
  * <p>The format is the same as for {@link Properties}, but more tolerant of what editors and
- * Chinese input methods produce. The file may use encodings other than Latin-1. The characters
+ * Chinese input methods produce. The file is in UTF-8, or has a byte-order mark. The characters
  * {@code ：} and {@code ＝} are separators, and {@code ＃} starts a comment. All kinds of spaces
  * around keys and values are removed.
  */
@@ -119,6 +119,9 @@ public final class PropertiesFile {
                     new Phrase(
                             "NUL characters in the line (expected: text). A crash may have damaged"
                                     + " the file, so check that it is complete"));
+        }
+        if (text.indexOf('\uFFFD') >= 0) {
+            throw wrong(line, name, new Phrase("bytes that are not UTF-8 (save the file as UTF-8)"));
         }
         if (text.indexOf('\\') < 0) {
             add(line, name, value);

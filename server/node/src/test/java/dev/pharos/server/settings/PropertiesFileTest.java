@@ -33,10 +33,16 @@ final class PropertiesFileTest {
     @Test
     void readsAllEncodings() throws Exception {
         for (Charset encoding : List.of(UTF_8, UTF_16LE, UTF_16BE)) {
-            hasAll(CLEAN.getBytes(encoding));
             hasAll(("\uFEFF" + CLEAN).getBytes(encoding));
         }
         hasAll(CLEAN.getBytes(Charset.forName("GBK")));
+    }
+
+    @Test
+    void refusesAValueThatIsNotUtf8() throws IOException {
+        Path file = write("db.password=密码".getBytes(Charset.forName("GBK")));
+
+        assertThatThrownBy(() -> PropertiesFile.read(file)).hasMessageContainingAll("db.password", "save the file as UTF-8");
     }
 
     @ParameterizedTest

@@ -76,7 +76,8 @@ final class SettingsText {
             value is ignored, unless the description of the setting gives it a meaning. The values
             `on`, `yes` and `1` mean true. The values `off`, `no` and `0` mean false.
 
-            A settings file may be in UTF-8, UTF-16 or GBK, with or without a byte-order mark. It
+            A settings file is in UTF-8, or in UTF-16 with a byte-order mark. Its comments may have
+            any encoding. The file
             may contain the full-width characters `：` and `＝` of a Chinese input method. A
             backslash starts an escape sequence, so write paths with `/`.
 

@@ -1,6 +1,6 @@
 package dev.pharos.server.text;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.charset.Charset;
 import java.util.Arrays;
@@ -10,10 +10,9 @@ import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
 /**
- * The lines of a text file that was written in an editor, in any encoding.
+ * The lines of a text file that was written in an editor.
  *
- * <p>If the file is neither UTF-8 nor UTF-16, each line is decoded separately, so that a comment in
- * an old encoding does not affect the other lines.
+ * <p>Invalid bytes become U+FFFD, so that a comment in another encoding does no harm.
  *
  * @param lines the lines, without their line breaks
  */
@@ -26,25 +25,8 @@ public record TextLines(List<String> lines) {
 
     /** Decodes the content of a file. */
     public static TextLines of(byte[] bytes) {
-        Charset encoding = TextEncoding.detect(bytes);
-        Optional<String> unicode =
-                encoding.name().startsWith("UTF-16")
-                        ? Optional.of(new String(bytes, encoding))
-                        : TextEncoding.utf8(bytes);
-        if (unicode.isPresent()) {
-            return new TextLines(
-                    List.of(TextEncoding.withoutMark(unicode.get()).split(LINE_END, -1)));
-        }
-        int start = TextEncoding.mark(bytes).map(TextEncoding.ByteOrderMark::length).orElse(0);
-        String oneCharacterForEachByte = new String(bytes, start, bytes.length - start, ISO_8859_1);
-        return new TextLines(
-                Arrays.stream(oneCharacterForEachByte.split(LINE_END, -1))
-                        .map(line -> decoded(line.getBytes(ISO_8859_1)))
-                        .toList());
-    }
-
-    private static String decoded(byte[] line) {
-        return TextEncoding.utf8(line).orElseGet(() -> new String(line, TextEncoding.legacy(line)));
+        String text = new String(bytes, TextEncoding.marked(bytes, UTF_8));
+        return new TextLines(List.of(TextEncoding.withoutMark(text).split(LINE_END, -1)));
     }
 
     /**

@@ -14,19 +14,16 @@ final class TextLinesTest {
     private static final String TEXT = "# 注册中心的端口\nserver.port=28850\n";
 
     @Test
-    void readsUnicodeWithAndWithoutMark() {
+    void readsTheEncodingOfAMark() {
         for (Charset encoding : new Charset[] {UTF_8, UTF_16LE, UTF_16BE}) {
-            assertThat(TextLines.of(TEXT.getBytes(encoding)).text()).isEqualTo(TEXT);
             assertThat(TextLines.of(("\uFEFF" + TEXT).getBytes(encoding)).text()).isEqualTo(TEXT);
         }
         assertThat(TextLines.of(new byte[0]).text()).isEmpty();
     }
 
     @Test
-    void decodesEachLineOfAMixedFile() {
-        byte[] mixed = (new String(TEXT.getBytes(GBK), ISO_8859_1) + "a=b").getBytes(ISO_8859_1);
-
-        assertThat(TextLines.of(mixed).text()).isEqualTo(TEXT + "a=b");
+    void aCommentInAnotherEncodingLeavesTheOtherLinesAlone() {
+        assertThat(TextLines.of(TEXT.getBytes(GBK)).lines()).element(1).isEqualTo("server.port=28850");
     }
 
     @Test
@@ -36,16 +33,9 @@ final class TextLinesTest {
     }
 
     @Test
-    void detectsLegacyEncodingsByTheirCharacters() {
-        assertThat(TextEncoding.detect("名称=订单服务".getBytes(GBK))).isEqualTo(GBK);
-        assertThat(TextEncoding.detect("für die Größe".getBytes(ISO_8859_1)))
-                .isEqualTo(Charset.forName("windows-1252"));
-    }
-
-    @Test
     void findsNulCharacters() {
         assertThat(TextLines.of("a=1\nb=2\0\0".getBytes(UTF_8)).firstWithNul()).hasValue(2);
-        assertThat(TextLines.of("a=1\nb=2".getBytes(UTF_16LE)).firstWithNul()).isEmpty();
+        assertThat(TextLines.of("\uFEFFa=1\nb=2".getBytes(UTF_16LE)).firstWithNul()).isEmpty();
     }
 
     @Test

@@ -39,11 +39,6 @@ final class ArchiveReader {
     /** An unpacked archive may use at most 1/n of the heap. */
     private static final int HEAP_SHARE = 6;
 
-    /**
-     * A file must have at least this many bytes to be detected as UTF-16. The detection relies on
-     * zero bytes, which is unreliable in a shorter file.
-     */
-    private static final int UTF16_MIN_BYTES = 8;
 
     private static final int BYTES_MIN = 16 << 20;
     private static final int BYTES_MAX = 1 << 30;
@@ -170,8 +165,7 @@ final class ArchiveReader {
                 throw new PhrasedException(new Phrase("it is in the zip more than once"));
             }
             byte[] bytes = zip.unpack(found.getFirst(), unpackedMaxBytes / METADATA_SHARE);
-            return TextEncoding.withoutMark(
-                    utf8(bytes).orElseGet(() -> new String(bytes, TextEncoding.detect(bytes))));
+            return TextEncoding.ofFile(bytes).orElseThrow(ArchiveReader::noText);
         } catch (PhrasedException e) {
             throw FaultException.invalid(
                     name,
@@ -312,17 +306,10 @@ final class ArchiveReader {
      */
     private String text(PackedFile file, boolean keepsMark) throws PhrasedException {
         byte[] bytes = zip.unpack(file, contentMaxBytes);
-        Optional<String> utf8 = utf8(bytes);
-        Charset encoding =
-                utf8.isPresent()
-                        ? UTF_8
-                        : TextEncoding.recommend(bytes).orElseThrow(ArchiveReader::noText);
-        String decoded = utf8.orElseGet(() -> new String(bytes, encoding));
-        if (utf8.isEmpty() && decoded.contains("\0")) {
-            throw noText();
-        }
+        Charset encoding = TextEncoding.marked(bytes, UTF_8);
+        String decoded = TextEncoding.decode(bytes, encoding).orElseThrow(ArchiveReader::noText);
         String text = keepsMark ? decoded : TextEncoding.withoutMark(decoded);
-        if (utf8.isEmpty()) {
+        if (!encoding.equals(UTF_8)) {
             remark(
                     Kind.CONVERTED,
                     file.name(),
@@ -335,21 +322,7 @@ final class ArchiveReader {
 
     private static PhrasedException noText() {
         return new PhrasedException(
-                new Phrase("it is not text in a known encoding; save it as UTF-8"));
-    }
-
-    /**
-     * Decodes UTF-8, or returns empty if the bytes have another encoding. UTF-16 needs a separate
-     * check, because English text in UTF-16 is also valid UTF-8.
-     */
-    private static Optional<String> utf8(byte[] bytes) {
-        boolean mayBeUtf16 = bytes.length % 2 == 0 && bytes.length >= UTF16_MIN_BYTES;
-        return TextEncoding.utf8(bytes)
-                .filter(
-                        text ->
-                                !mayBeUtf16
-                                        || !text.contains("\0")
-                                        || TextEncoding.detect(bytes).equals(UTF_8));
+                new Phrase("it is not valid UTF-8 text; save it as UTF-8"));
     }
 
     private void remark(Kind kind, String name, Phrase reason) {

@@ -251,9 +251,9 @@ public final class ZipReader {
             // chance. Choose GBK if decoding as UTF-8 gives unusual characters and decoding as GBK
             // gives Chinese text.
             boolean isName = utf8.chars().allMatch(ZipReader::isUsualInNames);
-            return isName || !isChinese(names, gbk) ? UTF_8 : gbk;
+            return isName || !isChinese(names) ? UTF_8 : gbk;
         }
-        return isChinese(names, gbk) ? gbk : Charset.forName("IBM850");
+        return isChinese(names) ? gbk : Charset.forName("IBM850");
     }
 
     /**
@@ -267,9 +267,9 @@ public final class ZipReader {
         return c < 0x180 || c >= 0x590 || isAccent || isGreekOrCyrillic;
     }
 
-    private static boolean isChinese(byte[] names, Charset gbk) {
-        return Arrays.equals(new String(names, gbk).getBytes(gbk), names)
-                && TextEncoding.legacy(names).equals(gbk);
+    /** Uses GB 2312, because almost any bytes are valid in its extension GBK. */
+    private static boolean isChinese(byte[] names) {
+        return TextEncoding.decode(names, Charset.forName("GB2312")).isPresent();
     }
 
     private int u16(int at) {

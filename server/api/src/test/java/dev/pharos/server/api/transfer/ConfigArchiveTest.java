@@ -240,9 +240,7 @@ final class ConfigArchiveTest {
     @CsvSource({
         "UTF-8, true, 名称: 订单服务",
         "UTF-16LE, true, 名称: 订单服务",
-        "UTF-16BE, false, name: orders",
-        "GBK, false, 名称: 订单服务",
-        "windows-1252, false, name: Größe"
+        "UTF-16BE, true, name: orders"
     })
     void convertsContentsAndSaysSo(String encoding, boolean hasMark, String text) throws Exception {
         byte[] saved =
@@ -286,7 +284,7 @@ final class ConfigArchiveTest {
                                 "it is listed in .metadata.yml, but the zip has no file for it"),
                         tuple(
                                 "DEV/picture",
-                                "it is not text in a known encoding; save it as UTF-8"),
+                                "it is not valid UTF-8 text; save it as UTF-8"),
                         tuple("DEV/new", "it is not listed in .metadata.yml"));
     }
 

@@ -8,7 +8,7 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cli.output.Words;
 import dev.pharos.server.service.config.edit.ConfigTypes;
 import dev.pharos.server.spi.PhrasedException;
-import dev.pharos.server.text.TextEncoding;
+import dev.pharos.server.text.TextLines;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
@@ -63,7 +63,7 @@ public final class FolderIndex {
                             .with("file", file));
         }
         byte[] bytes = Files.readAllBytes(file);
-        String text = TextEncoding.withoutMark(new String(bytes, TextEncoding.detect(bytes)));
+        String text = TextLines.of(bytes).text();
         try {
             index.entries.load(new StringReader(text));
         } catch (IllegalArgumentException e) {

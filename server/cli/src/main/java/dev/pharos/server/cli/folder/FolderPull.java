@@ -140,7 +140,7 @@ public record FolderPull(
 
     private static boolean has(byte[] bytes, String content) {
         return Arrays.equals(bytes, content.getBytes(UTF_8))
-                || EditorText.isSame(new String(bytes, TextEncoding.detect(bytes)), content);
+                || TextEncoding.ofFile(bytes).filter(text -> EditorText.isSame(text, content)).isPresent();
     }
 
     /**

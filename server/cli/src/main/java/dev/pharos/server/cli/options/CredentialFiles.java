@@ -59,6 +59,7 @@ public final class CredentialFiles {
                             .with("option", option)
                             .with("file", file));
         }
-        return TextEncoding.withoutMark(new String(bytes, TextEncoding.detect(bytes)));
+        Phrase invalid = new Phrase("{option} {file} is not valid UTF-8 text; save it as UTF-8");
+        return TextEncoding.ofFile(bytes).orElseThrow(() -> new PhrasedException(invalid.with("option", option).with("file", file)));
     }
 }

@@ -21,13 +21,10 @@ final class ContentFileTest {
 
     @ParameterizedTest
     @CsvSource({
-        "GBK, GBK, unit: 平台",
         "GBK, GBK, name: 订单服务",
-        "GBK, UTF-8, unit: 平台",
         "GBK, UTF-8, plain",
         "UTF-8, UTF-8, café",
-        "windows-1252, windows-1252, café",
-        "windows-1252, UTF-8, café"
+        "windows-1252, windows-1252, café"
     })
     void fileOfAFolderKeepsItsText(String option, String saved, String text) throws IOException {
         byte[] bytes = text.getBytes(Charset.forName(saved));
@@ -42,9 +39,9 @@ final class ContentFileTest {
     }
 
     @Test
-    void fileInUtf8IsNotReadAsOneByteForEachCharacter(@TempDir Path folder) throws IOException {
-        Path file = Files.writeString(folder.resolve("a.yml"), "café");
-        assertThatThrownBy(() -> withEncoding("ISO-8859-1").read(file))
-                .hasMessageContaining("is text in UTF-8 already");
+    void aByteOrderMarkWinsOverTheOption(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("a.yml"), "café", Charset.forName("UTF-16"));
+
+        assertThat(withEncoding("GBK").read(file)).isEqualTo("café");
     }
 }
