@@ -143,8 +143,7 @@ export const protect = (namespaceId: string, color: Color, roles: string[], seen
 export const unprotect = (namespaceId: string, seen?: Protection): Promise<boolean> =>
   call('DELETE', PROTECTION, { query: { namespaceId, expectedDigest: seen?.digest } });
 
-/** A node of release 0.3.0 does not send `heldByGray`. */
-export type Delivery = Omit<Schema<'Delivery'>, 'heldByGray' | 'grays'> & Partial<Schema<'Delivery'>>;
+export type Delivery = Schema<'Delivery'>;
 
 export type GrayState = Schema<'GrayState'>;
 

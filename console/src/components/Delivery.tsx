@@ -43,7 +43,7 @@ export function Delivery({ subject, isGray }: Props) {
   const { listeners: all, upToDate: count, onGray, silentNodes } = data;
   const isComplete = count === all && silentNodes.length === 0;
   // After a publication for all, a listener on a gray release does not have the new content.
-  const held = isGray ? 0 : (data.heldByGray ?? 0);
+  const held = isGray ? 0 : data.heldByGray;
   const heldBack = t(
     '{count} of {all} {all:listener|listeners} {count:has|have} it; {held} still {held:gets|get} a gray release',
     { count: count - held, all, held },

@@ -2,7 +2,7 @@ import { App, Button } from 'antd';
 import { removeUnconfirmed } from '../api/services';
 import type { ServiceKey } from '../api/types';
 import { useSession } from '../app/session';
-import { useTranslation, type Text } from '../i18n';
+import { useTranslation } from '../i18n';
 import { plain } from './text';
 import { useConfirm } from './useConfirm';
 
@@ -14,21 +14,12 @@ export function RemoveUnconfirmed({ place }: { place?: ServiceKey }) {
   const confirm = useConfirm(place ? 'namespace' : 'server');
   if (!(place ? canWrite : isAdmin)) return null;
 
-  const about = (nodes: string[], text: Text) => nodes.length > 0 && <p>{t(text, { nodes: nodes.join(', ') })}</p>;
   const change = async () => {
-    const { removed, silentNodes, olderNodes } = await removeUnconfirmed(place);
-    if (silentNodes.length + olderNodes.length === 0) return;
+    const { removed, silentNodes } = await removeUnconfirmed(place);
+    if (silentNodes.length === 0) return;
     modal.warning({
       title: t('Removed {count} unconfirmed {count:instance|instances}', { count: removed }),
-      content: (
-        <>
-          {about(silentNodes, 'These nodes did not answer, so they may still list unconfirmed instances: {nodes}')}
-          {about(
-            olderNodes,
-            'These nodes run an older release, so they remove the instances of their clients after the usual timeouts: {nodes}',
-          )}
-        </>
-      ),
+      content: t('These nodes did not answer, so they may still list unconfirmed instances: {nodes}', { nodes: silentNodes.join(', ') }),
     });
   };
   const ask = () =>

@@ -6,7 +6,6 @@ import { useTranslation } from '../../i18n';
 export function InstanceCounts({ service }: { service: ServiceSummary }) {
   const { t } = useTranslation();
   const { callableCount: callable, instanceCount: all, disabledCount, unhealthyCount } = service;
-  // Nodes of release 0.6.0 do not send this number.
   const hasUnconfirmed = service.unconfirmedCount > 0;
   const state = callable === all && !hasUnconfirmed ? 'good' : callable === 0 ? 'bad' : 'partly';
   const isFrozen = useFreshness().noLeaderSince !== undefined && service.persistentCount > 0;

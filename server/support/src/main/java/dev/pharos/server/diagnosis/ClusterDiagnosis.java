@@ -22,12 +22,10 @@ import java.util.stream.Stream;
  * only on the findings, and not on the node that computes it.
  *
  * @param byNode returns the current findings of each node that shares them, including this node
- * @param withheld returns the reachable nodes that do not share their findings
  * @param isCluster whether there can be other nodes, so that findings must name their nodes
  */
 public record ClusterDiagnosis(
         Supplier<Map<NodeAddress, List<Finding>>> byNode,
-        Supplier<List<NodeAddress>> withheld,
         boolean isCluster)
         implements Diagnosis {
     private static final Phrase AT_NODES = new Phrase("on {nodes}: ");
@@ -41,12 +39,7 @@ public record ClusterDiagnosis(
     /** Returns the diagnosis of findings that come from a single node or command. */
     public static ClusterDiagnosis of(Supplier<List<Finding>> findings) {
         return new ClusterDiagnosis(
-                () -> Map.of(new NodeAddress("", 0), findings.get()), List::of, false);
-    }
-
-    @Override
-    public List<NodeAddress> notSharing() {
-        return withheld.get();
+                () -> Map.of(new NodeAddress("", 0), findings.get()), false);
     }
 
     @Override

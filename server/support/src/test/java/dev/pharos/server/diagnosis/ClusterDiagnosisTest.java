@@ -34,7 +34,7 @@ final class ClusterDiagnosisTest {
     }
 
     private static List<Entry> diagnose(Map<NodeAddress, List<Finding>> byNode) {
-        return new ClusterDiagnosis(() -> byNode, List::of, true).shownTo(_ -> true);
+        return new ClusterDiagnosis(() -> byNode, true).shownTo(_ -> true);
     }
 
     private static List<String> outline(List<Entry> entries) {

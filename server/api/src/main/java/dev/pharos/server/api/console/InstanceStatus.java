@@ -21,7 +21,7 @@ import java.util.Optional;
  *
  * @param serviceName the name of the service, with its group as a prefix
  * @param ownedByConnection whether a gRPC client has registered the instance, so that nobody else
- *     can deregister it. Release 0.3 does not send this field.
+ *     can deregister it.
  * @param unconfirmedCopy whether the instance is a copy whose link has lost the other side
  */
 @JsonTypeName("Instance")
@@ -40,7 +40,7 @@ public record InstanceStatus(
         long ipDeleteTimeout,
         Optional<String> instanceIdGenerator,
         @JsonUnwrapped Check health,
-        Boolean ownedByConnection,
+        boolean ownedByConnection,
         Optional<LastHeartbeat> lastHeartbeat,
         Optional<LastCheck> lastCheck,
         Optional<Overrides> override,

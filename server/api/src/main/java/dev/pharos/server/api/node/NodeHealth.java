@@ -26,7 +26,6 @@ import java.util.function.Supplier;
  * @param whyUnreadable returns why durable data cannot be read, or empty if it can be read
  * @param unreadyReason returns why clients should use another node, or empty if this node is ready
  * @param findings returns the problems that an operator should fix, on any node
- * @param notSharing returns the reachable nodes whose findings are unknown
  * @param address returns the address by which the findings name this node
  */
 public record NodeHealth(
@@ -35,7 +34,6 @@ public record NodeHealth(
         Supplier<Optional<Fault>> whyUnreadable,
         Supplier<Optional<Fault>> unreadyReason,
         Supplier<List<Diagnosis.Entry>> findings,
-        Supplier<List<NodeAddress>> notSharing,
         Supplier<String> address) {
 
     private static final String UP = "UP";
@@ -75,7 +73,6 @@ public record NodeHealth(
                 () -> whyUnreadable.get().map(_ -> HIDDEN),
                 () -> unreadyReason.get().map(_ -> HIDDEN),
                 findings,
-                List::of,
                 address);
     }
 
@@ -114,16 +111,9 @@ public record NodeHealth(
         }
         String status = parts.isEmpty() ? UP : DEGRADED;
         List<Diagnosis.Entry> found = findings.get();
-        List<String> unknown = notSharing.get().stream().map(NodeAddress::toString).toList();
-        if (!found.isEmpty() || !unknown.isEmpty()) {
+        if (!found.isEmpty()) {
             Consumer<JsonWriter> details =
-                    json -> {
-                        json.objects("findings", found, FindingJson::write)
-                                .text("node", address.get());
-                        if (!unknown.isEmpty()) {
-                            json.texts("notSharing", unknown);
-                        }
-                    };
+                    json -> json.objects("findings", found, FindingJson::write).text("node", address.get());
             parts.put("findings", part -> part.text("status", UP).object("details", details));
         }
         return JsonWriter.object(

@@ -22,7 +22,6 @@ final class NodeHealthTest {
                         Optional::empty,
                         () -> FAULT,
                         List::of,
-                        List::of,
                         () -> "a:1");
 
         assertThat(health.durableCode()).isEqualTo(200);
@@ -39,7 +38,6 @@ final class NodeHealthTest {
                         () -> Optional.of(NodeHealth.Part.LOG),
                         Optional::empty,
                         Optional::empty,
-                        List::of,
                         List::of,
                         () -> "a:1");
 
@@ -61,7 +59,6 @@ final class NodeHealthTest {
                         Optional::empty,
                         Optional::empty,
                         Optional::empty,
-                        List::of,
                         List::of,
                         () -> "a:1");
 

@@ -66,13 +66,6 @@ public final class BackupCli implements Callable<Integer> {
                             + " with this name until COUNT are left. The node must be running.")
     private Optional<Integer> keep = Optional.empty();
 
-    /**
-     * Has no effect, because a backup always has the whole log. Scripts for release 0.6.0 pass it.
-     */
-    @Option(names = "--unconfirmed", hidden = true)
-    @SuppressWarnings("UnusedVariable")
-    private boolean unconfirmed;
-
     @Override
     public Integer call() throws IOException {
         if (keep.isPresent() && keep.get() < 1) {

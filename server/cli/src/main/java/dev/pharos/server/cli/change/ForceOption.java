@@ -26,8 +26,7 @@ import picocli.CommandLine.Option;
  */
 public final class ForceOption {
     /**
-     * The value of {@code --force} when the user names no configuration. Scripts written for
-     * release 0.3.0 may also pass this value explicitly, as {@code --force=true}.
+     * The value of {@code --force} when the user names no configuration.
      */
     private static final String ALL = "true";
 

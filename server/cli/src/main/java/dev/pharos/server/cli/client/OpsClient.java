@@ -80,12 +80,9 @@ public record OpsClient(NodeClient node, UnaryOperator<String> suggestions, Stri
         return find(path, Map.of()).objects("data");
     }
 
-    /** Returns the namespaces that check the syntax. Release 0.3.0 does not have this feature. */
+    /** Returns the namespaces that check the syntax. */
     public List<CheckedNamespace> syntaxChecked() throws IOException {
-        NodeClient.Response response = node.find(base + "/namespace/syntax-check", Map.of());
-        return isUnknownPath(response)
-                ? List.of()
-                : envelope(response).list("data", CheckedNamespace.class);
+        return find("/namespace/syntax-check", Map.of()).list("data", CheckedNamespace.class);
     }
 
     public List<ProtectionStatus> protections() throws IOException {
@@ -94,7 +91,7 @@ public record OpsClient(NodeClient node, UnaryOperator<String> suggestions, Stri
 
     /**
      * Returns the internal configurations of a namespace with their owners. The result is empty for
-     * a node before 0.6.0, and for a caller who may not use the console's API.
+     * a caller who may not use the console's API.
      */
     public Map<ConfigName, InternalConfig> internalConfigs(String namespace) throws IOException {
         String path = forConsole().base + "/config/list";
@@ -391,16 +388,13 @@ public record OpsClient(NodeClient node, UnaryOperator<String> suggestions, Stri
     }
 
     /**
-     * Returns the configurations that match a search and have gray releases. The list is empty for
-     * a node of release 0.3.0, which cannot list them.
+     * Returns the configurations that match a search and have gray releases.
      */
     public List<GrayConfig> grays(Map<String, String> search) throws IOException {
         NodeClient.Response response =
                 node.find(
                         "/v1/cs/configs/grays", Forms.with(search, "pageSize", Integer.MAX_VALUE));
-        return response.status() == HttpURLConnection.HTTP_NOT_FOUND
-                ? List.of()
-                : node.object(response).list("pageItems", GrayConfig.class);
+        return node.object(response).list("pageItems", GrayConfig.class);
     }
 
     /** Works like {@link #read}, but returns empty if the node is too old for the path. */

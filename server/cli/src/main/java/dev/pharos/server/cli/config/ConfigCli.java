@@ -155,9 +155,7 @@ public final class ConfigCli {
                     name.dataId(),
                     one.text("type", ""),
                     one.text("appName", ""),
-                    // Older nodes send the content instead of its length.
-                    one.text("contentLength")
-                            .orElseGet(() -> String.valueOf(one.text("content", "").length())),
+                    one.text("contentLength", ""),
                     grayNames.getOrDefault(name, ""));
         }
         List<GrayConfig> grayOnly = grays.stream().filter(one -> !one.hasFormal()).toList();

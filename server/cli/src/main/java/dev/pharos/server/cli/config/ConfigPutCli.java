@@ -52,8 +52,7 @@ import picocli.CommandLine.Parameters;
 final class ConfigPutCli implements Callable<Integer> {
     /**
      * The metadata fields that this command does not change. The command lists these fields in the
-     * request parameter {@code keep}. Older nodes ignore that parameter, so the command also sends
-     * the current values of the fields.
+     * request parameter {@code keep}.
      */
     private static final List<String> KEPT = List.of("desc", "use", "effect", "schema");
 
@@ -131,9 +130,6 @@ final class ConfigPutCli implements Callable<Integer> {
             return propose(ops, text, request.get());
         }
         waiting.requireSupport(ops, options.key());
-        for (String field : KEPT) {
-            before.flatMap(one -> one.text(field)).ifPresent(value -> form.put(field, value));
-        }
         form.put("keep", String.join(",", KEPT) + (type.isEmpty() ? ",type" : ""));
         NodeClient.Response response = node.send(StoredConfigs.CONFIGS, condition, form);
         if (response.status() == HTTP_CONFLICT && (fresh || md5.isPresent())) {

@@ -157,12 +157,7 @@ record LinkText(OutputFormat format, String link) {
         List<MoveStep> steps = status.checklist();
         if (steps.isEmpty()) {
             format.line(
-                    status.clients().isPresent()
-                            ? new Phrase(
-                                    "The node that runs the link has an older release. It has no"
-                                            + " checklist, and it does not notice edited copies or"
-                                            + " gray releases.")
-                            : new Phrase(
+                    new Phrase(
                                     "The checklist for a move is not ready yet. Run this command"
                                             + " again when the link has finished copying."));
             return;

@@ -69,18 +69,12 @@ public final class DoctorCli implements Callable<Integer>, LanguageChoice {
                             + " this data folder. It did not check the Raft log, the snapshots, the"
                             + " database or the other nodes");
 
-    private static final Phrase NOT_SHARING =
-            new Phrase(
-                    "note: the findings of {nodes} are not shown, because release 0.4.0 and earlier"
-                            + " releases do not share them. Run pharos doctor there too");
 
     /** Fetches the health report of a node. */
     interface HealthSource {
         JsonObject read() throws IOException;
     }
 
-    /** The nodes whose findings were missing from the last health report. */
-    private List<String> notSharing = List.of();
 
     private boolean isRunning;
 
@@ -149,9 +143,6 @@ public final class DoctorCli implements Callable<Integer>, LanguageChoice {
             format.line(NONE);
         } else if (!format.json()) {
             findings.forEach(one -> one.lines(Phrase.EMPTY).forEach(this::print));
-        }
-        if (!notSharing.isEmpty()) {
-            format.line(NOT_SHARING.with("nodes", Phrase.list(notSharing)));
         }
         return findings.isEmpty() ? 0 : ExitCodes.NEGATIVE;
     }
@@ -264,9 +255,7 @@ public final class DoctorCli implements Callable<Integer>, LanguageChoice {
                             .with("status", response.status())
                             .with("node", node.base()));
         }
-        JsonObject health = Json.parse(response.body());
-        notSharing = ReportedFinding.notSharing(health);
-        return health;
+        return Json.parse(response.body());
     }
 
     private static Optional<Finding> unexplained(JsonObject health, String place) {

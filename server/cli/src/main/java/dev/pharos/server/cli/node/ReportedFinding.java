@@ -44,11 +44,6 @@ record ReportedFinding(JsonObject json) {
         return details(health, "findings").text("node", "");
     }
 
-    /** Returns the nodes whose findings are missing from a health report, although they are up. */
-    static List<String> notSharing(JsonObject health) {
-        return details(health, "findings").texts("notSharing");
-    }
-
     /** Returns the details of one component of a health report, or an empty object. */
     static JsonObject details(JsonObject health, String component) {
         return health.object("components")

@@ -157,7 +157,7 @@ abstract sealed class InstanceCli implements Callable<Integer> {
                 throws IOException {
             boolean isEphemeral = instance.ephemeral();
             String origin = instance.metadata().getOrDefault(CopyMark.ORIGIN_KEY, "");
-            if (!origin.isEmpty() && Objects.equals(instance.ownedByConnection(), true)) {
+            if (!origin.isEmpty() && instance.ownedByConnection()) {
                 return report(
                         STAYS,
                         new Phrase(
@@ -169,11 +169,7 @@ abstract sealed class InstanceCli implements Callable<Integer> {
                                 .with("origin", origin)
                                 .with("command", command("disable")));
             }
-            // Nodes of release 0.3 do not send ownedByConnection. For these nodes, assume that an
-            // ephemeral instance without heartbeats belongs to a gRPC connection.
-            if (Objects.requireNonNullElse(
-                    instance.ownedByConnection(),
-                    isEphemeral && instance.lastHeartbeat().isEmpty())) {
+            if (instance.ownedByConnection()) {
                 return report(
                         STAYS,
                         new Phrase(

@@ -55,14 +55,6 @@ final class RemoveUnconfirmedCli implements Callable<Integer> {
         command.line(
                 new Phrase("removed {count} unconfirmed {count:instance|instances}")
                         .with("count", report.removed()));
-        if (!report.olderNodes().isEmpty()) {
-            command.note(
-                    new Phrase(
-                                    "pharos: these nodes run an older release, so they"
-                                            + " remove the instances of their clients after the"
-                                            + " usual timeouts: {nodes}")
-                            .with("nodes", Phrase.list(report.olderNodes())));
-        }
         return report.silentNodes().isEmpty()
                 ? 0
                 : command.negative(

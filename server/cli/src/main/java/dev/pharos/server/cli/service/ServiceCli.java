@@ -104,7 +104,7 @@ public final class ServiceCli {
 
     /** The numbers of unconfirmed instances, by the group and the name of their service. */
     private record UnconfirmedCounts(Map<List<String>, Long> byService) {
-        /** Returns empty if the node runs an older release, or if the user has not logged in. */
+        /** Returns empty if the user has not logged in. */
         static Optional<UnconfirmedCounts> find(NodeClient node, String namespace)
                 throws IOException {
             NodeClient.Response response =
@@ -181,7 +181,7 @@ public final class ServiceCli {
         return 0;
     }
 
-    /** Returns empty if the node runs an older release, or if the user has not logged in. */
+    /** Returns empty if the user has not logged in. */
     private static Optional<List<JsonObject>> findUnconfirmed(
             NodeClient node, Map<String, String> service) throws IOException {
         NodeClient.Response response = node.find("/v3/admin/ops/instance/unconfirmed", service);
@@ -229,7 +229,7 @@ public final class ServiceCli {
         NodeClient.Response response = node.find("/v3/console/ops/instance/list", search);
         return response.isSuccess()
                 && InstanceCli.instances(node, response).stream()
-                        .anyMatch(one -> Objects.equals(one.ownedByConnection(), true));
+                        .anyMatch(InstanceStatus::ownedByConnection);
     }
 
     @Command(

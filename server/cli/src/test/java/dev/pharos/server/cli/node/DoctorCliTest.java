@@ -231,22 +231,6 @@ final class DoctorCliTest {
     }
 
     @Test
-    void learnsWhichNodesDoNotShareTheirFindings() {
-        var health =
-                new NodeHealth(
-                        Optional::empty,
-                        Optional::empty,
-                        Optional::empty,
-                        Optional::empty,
-                        List::of,
-                        () -> List.of(new NodeAddress("old", 1)),
-                        () -> "a:1");
-
-        assertThat(ReportedFinding.notSharing(Json.parse(health.all(false))))
-                .containsExactly("old:1");
-    }
-
-    @Test
     void waitsForTheFindingThatExplainsDegraded() throws Exception {
         Optional<Fault> early =
                 Optional.of(new Fault.NoLeader(Phrase.of("not founded yet"), Phrase.of("wait")));
@@ -281,7 +265,6 @@ final class DoctorCliTest {
                                 () ->
                                         ClusterDiagnosis.of(() -> List.of(findings))
                                                 .shownTo(_ -> true),
-                                List::of,
                                 () -> "a:1")
                         .all(true));
     }

@@ -65,7 +65,7 @@ final class FindingGroupTest {
 
     private static List<String> lines(Map<NodeAddress, List<Finding>> byNode) {
         List<ReportedFinding> reported =
-                new ClusterDiagnosis(() -> byNode, List::of, true)
+                new ClusterDiagnosis(() -> byNode, true)
                         .shownTo(_ -> true).stream()
                                 .map(one -> JsonWriter.object(json -> FindingJson.write(json, one)))
                                 .map(bytes -> new ReportedFinding(Json.parse(bytes)))

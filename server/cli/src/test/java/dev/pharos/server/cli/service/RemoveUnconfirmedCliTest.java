@@ -69,7 +69,7 @@ final class RemoveUnconfirmedCliTest {
         assertThat(run("remove-unconfirmed", "orders"))
                 .isEqualTo("0 removed 1 unconfirmed instance");
         assertThat(run("remove-unconfirmed", "carts", "--json"))
-                .isEqualTo("0 {\"removed\":1,\"silentNodes\":[],\"olderNodes\":[]}");
+                .isEqualTo("0 {\"removed\":1,\"silentNodes\":[]}");
 
         register(node.assembly().grpcPort(), "users", "127.0.0.23");
         await().untilAsserted(

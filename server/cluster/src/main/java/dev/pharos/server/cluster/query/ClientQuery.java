@@ -64,33 +64,15 @@ record ClientQuery<Q, A>(
     static final ClientQuery<String, List<NodeLoad>> LOADS =
             withoutQuestion(4, ClientQuery::load, ClientDirectory::loads);
 
-    /** Asks for the resource usage of a node. Release 0.1 does not support this query. */
+    /** Asks for the resource usage of a node. */
     static final ClientQuery<String, List<NodeResources>> RESOURCES =
             withoutQuestion(5, ClientQuery::resources, ClientDirectory::resources);
 
-    /** Asks for the IP addresses of clients. Only older builds of the console use this query. */
-    static final ClientQuery<String, List<String>> ADDRESSES =
-            new ClientQuery<>(
-                    7,
-                    Formats.TEXT,
-                    Format.list(Formats.TEXT),
-                    (clients, search) -> clients.programs(search).thenApply(ClientQuery::ips));
-
-    /**
-     * Asks for the applications that are connected to a node as clients. Release 0.3 does not
-     * support this query, so {@link #PROGRAMS_OF_0_3} is the fallback.
-     */
+    /** Asks for the applications that are connected to a node as clients. */
     static final ClientQuery<String, List<Program>> PROGRAMS =
             new ClientQuery<>(
                     14, Formats.TEXT, Format.list(ClientQuery::program), ClientDirectory::programs);
 
-    /** Release 0.1 does not support this query. */
-    static final ClientQuery<String, List<Program>> PROGRAMS_OF_0_3 =
-            new ClientQuery<>(
-                    10,
-                    Formats.TEXT,
-                    Format.list(io -> new Program(io.text(Program::ip), io.text(Program::app))),
-                    ClientDirectory::programs);
 
     static final ClientQuery<List<String>, List<ClientInterests>> INTERESTS =
             new ClientQuery<>(
@@ -99,7 +81,6 @@ record ClientQuery<Q, A>(
                     Format.list(ClientQuery::interests),
                     (clients, ips) -> clients.interests(ips).thenApply(Survey::found));
 
-    /** Release 0.1 does not support this query. */
     static final ClientQuery<ConfigKey, List<ListeningClient>> LISTENING =
             new ClientQuery<>(
                     11,
@@ -110,7 +91,7 @@ record ClientQuery<Q, A>(
     static final ClientQuery<String, List<PushReport>> PUSHES =
             withoutQuestion(12, ClientQuery::pushes, ClientDirectory::pushes);
 
-    /** Asks a node to move clients to other nodes. Release 0.1 does not support this query. */
+    /** Asks a node to move clients to other nodes. */
     static final ClientQuery<List<Relocation>, Integer> RELOCATE =
             new ClientQuery<>(
                     9,
@@ -119,7 +100,7 @@ record ClientQuery<Q, A>(
                     ClientDirectory::relocate);
 
     /**
-     * Asks for all listeners of several configurations. Release 0.2 does not support this query.
+     * Asks for all listeners of several configurations.
      */
     static final ClientQuery<List<ConfigKey>, List<Listener>> ALL_LISTENERS =
             new ClientQuery<>(
@@ -140,9 +121,7 @@ record ClientQuery<Q, A>(
                     LISTENED,
                     LOADS,
                     RESOURCES,
-                    ADDRESSES,
                     PROGRAMS,
-                    PROGRAMS_OF_0_3,
                     LISTENING,
                     PUSHES,
                     INTERESTS,
@@ -181,10 +160,6 @@ record ClientQuery<Q, A>(
                 io.field(PendingListener::client, ClientQuery::subscriber),
                 Namespace.of(io.text(one -> one.namespace().id())),
                 io.flag(PendingListener::isGone));
-    }
-
-    private static List<String> ips(List<Program> programs) {
-        return programs.stream().map(Program::ip).distinct().toList();
     }
 
     static Subscriber subscriber(Fields<Subscriber> io) {

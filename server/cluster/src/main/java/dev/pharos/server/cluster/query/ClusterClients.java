@@ -120,28 +120,8 @@ public record ClusterClients(ClientDirectory local, PeerNetwork network, Cluster
 
     @Override
     public CompletionStage<List<Program>> programs(String search) {
-        return gather(answerOf(local.programs(search)), node -> programsAt(node, search))
+        return gather(answerOf(local.programs(search)), node -> request(node, ClientQuery.PROGRAMS, search))
                 .thenApply(all -> distinct(flat(all.found())));
-    }
-
-    /**
-     * Asks a node for the applications that are connected to it. If the node rejects the query, as
-     * release 0.3 does, this method retries with an older form of the query.
-     */
-    private CompletionStage<List<Program>> programsAt(NodeId node, String search) {
-        var older = ClientQuery.PROGRAMS_OF_0_3;
-        return request(node, ClientQuery.PROGRAMS, search)
-                .exceptionallyCompose(
-                        failure ->
-                                isRefusal(failure)
-                                        ? request(node, older, search)
-                                        : CompletableFuture.failedStage(failure));
-    }
-
-    private static boolean isRefusal(Throwable failure) {
-        Throwable cause = StageFailures.cause(failure);
-        return !(cause instanceof TimeoutException
-                || cause instanceof PeerNetwork.UnreachableException);
     }
 
     @Override

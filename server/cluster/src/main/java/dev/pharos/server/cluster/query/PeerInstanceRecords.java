@@ -27,8 +27,7 @@ import java.util.function.Function;
  * Each call sends a query to that node. If the clocks of the two nodes clearly differ, the times in
  * the answer are converted to this node's clock.
  *
- * <p>Calls fail if the other node does not answer, or runs an older release without instance
- * records.
+ * <p>Calls fail if the other node does not answer.
  */
 public record PeerInstanceRecords(NodeRuntime runtime, PeerNetwork network, NodeId peer)
         implements InstanceRecords {
@@ -40,11 +39,8 @@ public record PeerInstanceRecords(NodeRuntime runtime, PeerNetwork network, Node
      */
     private static final Duration LIST_TIMEOUT = Duration.ofSeconds(1);
 
-    // The numbers of the queries. Release 0.5.0 knows only the older queries for events and
-    // removals. PeerUnconfirmed uses the number 4.
-    private static final int OLDER_EVENTS = 1;
+    // The numbers of the queries. PeerUnconfirmed uses the number 4.
     private static final int CONTACTS = 2;
-    private static final int OLDER_REMOVALS = 3;
     private static final int EVENTS = 5;
     private static final int REMOVALS = 6;
 
@@ -71,29 +67,24 @@ public record PeerInstanceRecords(NodeRuntime runtime, PeerNetwork network, Node
         PeerQuery.serve(
                 network,
                 List.of(
-                        new Handler<>(events(EVENTS, runtime), here::events),
-                        new Handler<>(
-                                events(OLDER_EVENTS, runtime),
-                                service -> here.events(service).thenApply(OlderEvents::events)),
+                        new Handler<>(events(runtime), here::events),
+                        
                         PeerUnconfirmed.handler(unconfirmed),
                         new Handler<>(
                                 contacts(runtime),
                                 some -> here.contacts(some.service, some.addresses)),
-                        new Handler<>(removals(REMOVALS, runtime), removed),
-                        new Handler<>(
-                                removals(OLDER_REMOVALS, runtime),
-                                text -> removed.apply(text).thenApply(OlderEvents::removals))));
+                        new Handler<>(removals(runtime), removed)));
         return peer -> new PeerInstanceRecords(runtime, network, peer);
     }
 
     @Override
     public CompletionStage<List<InstanceEvent>> events(ServiceName service) {
-        return ask(events(EVENTS, runtime), events(OLDER_EVENTS, runtime), service, EVENTS_TIMEOUT);
+        return events(runtime).ask(network, peer, service, EVENTS_TIMEOUT);
     }
 
     private static PeerQuery<ServiceName, List<InstanceEvent>> events(
-            int number, NodeRuntime clock) {
-        return query(number, NamingFields.SERVICE, clock, InstanceRecordFields::event);
+            NodeRuntime clock) {
+return query(EVENTS, NamingFields.SERVICE, clock, InstanceRecordFields::event);
     }
 
     @Override
@@ -109,26 +100,11 @@ public record PeerInstanceRecords(NodeRuntime runtime, PeerNetwork network, Node
 
     @Override
     public CompletionStage<List<Removal>> removals(AddressFilter filter) {
-        return ask(
-                removals(REMOVALS, runtime),
-                removals(OLDER_REMOVALS, runtime),
-                filter.wanted(),
-                LIST_TIMEOUT);
+        return removals(runtime).ask(network, peer, filter.wanted(), LIST_TIMEOUT);
     }
 
-    private static PeerQuery<String, List<Removal>> removals(int number, NodeRuntime clock) {
-        return query(number, Formats.TEXT, clock, InstanceRecordFields::removal);
-    }
-
-    /** Sends a query. If the other node does not know that query, sends the older query. */
-    private <Q, A> CompletionStage<A> ask(
-            PeerQuery<Q, A> query, PeerQuery<Q, A> older, Q value, Duration timeout) {
-        return query.ask(network, peer, value, timeout)
-                .exceptionallyCompose(
-                        failure ->
-                                query.isUnknownToPeer(failure)
-                                        ? older.ask(network, peer, value, timeout)
-                                        : CompletableFuture.failedStage(failure));
+    private static PeerQuery<String, List<Removal>> removals(NodeRuntime clock) {
+return query(REMOVALS, Formats.TEXT, clock, InstanceRecordFields::removal);
     }
 
     /**

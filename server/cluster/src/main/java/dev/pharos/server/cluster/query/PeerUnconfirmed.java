@@ -7,7 +7,6 @@ import dev.pharos.server.cluster.codec.NamingFields;
 import dev.pharos.server.spi.cluster.PeerNetwork;
 import dev.pharos.server.spi.naming.UnconfirmedInstances;
 import dev.pharos.server.spi.naming.UnconfirmedRemoval;
-import dev.pharos.server.spi.naming.UnconfirmedRemoval.Done;
 import dev.pharos.server.spi.naming.UnconfirmedRemoval.Place;
 import java.time.Duration;
 import java.util.Optional;
@@ -21,28 +20,20 @@ import java.util.concurrent.CompletionStage;
 public record PeerUnconfirmed(PeerNetwork network) implements UnconfirmedRemoval.Peers {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    private static final PeerQuery<Optional<ServiceName>, Done> REMOVE =
+    private static final PeerQuery<Optional<ServiceName>, UnconfirmedRemoval> REMOVE =
             new PeerQuery<>(
                     PeerNetwork.Topic.INSTANCE_RECORDS,
                     4,
                     io -> io.optional(service -> service, NamingFields.SERVICE),
-                    io -> new Done(io.list(Done::instances, PeerUnconfirmed::place)));
+                    io -> new UnconfirmedRemoval(io.list(UnconfirmedRemoval::instances, PeerUnconfirmed::place)));
 
     static PeerQuery.Handler<?, ?> handler(UnconfirmedInstances here) {
-        return new PeerQuery.Handler<>(REMOVE, service -> here.remove(service).thenApply(Done::of));
+        return new PeerQuery.Handler<>(REMOVE, service -> here.remove(service).thenApply(UnconfirmedRemoval::of));
     }
 
     @Override
     public CompletionStage<UnconfirmedRemoval> remove(NodeId node, Optional<ServiceName> service) {
-        return REMOVE.ask(network, node, service, TIMEOUT)
-                .thenApply(UnconfirmedRemoval.class::cast)
-                .exceptionallyCompose(PeerUnconfirmed::recover);
-    }
-
-    private static CompletionStage<UnconfirmedRemoval> recover(Throwable failure) {
-        return REMOVE.isUnknownToPeer(failure)
-                ? CompletableFuture.completedStage(new UnconfirmedRemoval.TooOld())
-                : CompletableFuture.failedStage(failure);
+        return REMOVE.ask(network, node, service, TIMEOUT);
     }
 
     private static Place place(Fields<Place> io) {

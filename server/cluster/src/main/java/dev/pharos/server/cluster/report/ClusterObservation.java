@@ -45,16 +45,6 @@ public record ClusterObservation(
                 .toList();
     }
 
-    /**
-     * Returns the other nodes whose status reports have no findings, because their release is old.
-     */
-    public List<NodeAddress> notSharingFindings() {
-        return reportingOthers().stream()
-                .filter(seed -> seed.findings().isEmpty())
-                .map(seed -> seed.seed().address())
-                .toList();
-    }
-
     public boolean isSelf(SeedStatus seed) {
         return seed.handshake().filter(self::isSameRun).isPresent();
     }

@@ -129,25 +129,6 @@ final class ClusterClientsTest {
     }
 
     @Test
-    void asksANodeOfTheLastReleaseForItsProgramsInTheOlderForm() {
-        Own old = own.get(1);
-        hub.drop(old.id());
-        hub.network(old.id())
-                .handle(
-                        PeerNetwork.Topic.CLIENT_QUERY,
-                        (_, message) -> {
-                            return PeerQuery.dispatch(
-                                    message, List.of(ClientQuery.PROGRAMS_OF_0_3.answeredBy(old)));
-                        });
-
-        await().untilAsserted(
-                        () ->
-                                assertThat(now(whole.getFirst().programs("10.1.0.")))
-                                        .extracting(ClientDirectory.Program::ip)
-                                        .contains("10.1.0.2"));
-    }
-
-    @Test
     void answersLocalQueriesWithoutOtherNodes() {
         assertThat(now(whole.getFirst().local().subscribers(ORDERS)).found())
                 .containsExactly(subscribed("10.1.0.9"), subscribed("10.1.0.1"));

@@ -29,10 +29,9 @@ import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The queries about unconfirmed instances, between nodes of this release and of release 0.5.0. */
+/** The queries about unconfirmed instances between two nodes. */
 final class PeerInstanceRecordsTest {
-    private static final NodeId NEW = new NodeId("new");
-    private static final NodeId OLD = new NodeId("old");
+    private static final NodeId PEER = new NodeId("peer");
     private static final ServiceName ORDERS = new ServiceName(Namespace.PUBLIC, "G", "orders");
     private static final Instance.Address ADDRESS = new Instance.Address("127.0.0.1", 1, "DEFAULT");
     private static final AddressFilter ANY = new AddressFilter("");
@@ -50,23 +49,8 @@ final class PeerInstanceRecordsTest {
     private final PeerNetwork asking = links.network(new NodeId("asking"));
     private final Records records = new Records();
 
-    /** The old node knows only the first three queries, and passes them on to the new node. */
     PeerInstanceRecordsTest() {
-        PeerInstanceRecords.open(runtime, links.network(NEW), records, records);
-        PeerNetwork old = links.network(OLD);
-        var topic = PeerNetwork.Topic.INSTANCE_RECORDS;
-        old.handle(
-                topic,
-                (_, message) ->
-                        message[0] <= 3
-                                ? old.request(NEW, topic, message, Duration.ofMinutes(1))
-                                : unknownQuery(message[0]));
-    }
-
-    private static CompletionStage<byte[]> unknownQuery(int number) {
-        return CompletableFuture.failedStage(
-                new PeerNetwork.FailureException(
-                        "found the unknown query " + number + " at byte 1 of 2"));
+        PeerInstanceRecords.open(runtime, links.network(PEER), records, records);
     }
 
     @AfterEach
@@ -75,32 +59,19 @@ final class PeerInstanceRecordsTest {
     }
 
     @Test
-    void sendsAllEventsToThisRelease() {
-        var peer = new PeerInstanceRecords(runtime, asking, NEW);
+    void sendsAllEvents() {
+        var peer = new PeerInstanceRecords(runtime, asking, PEER);
 
         assertThat(await(peer.events(ORDERS))).isEqualTo(EVENTS);
         assertThat(await(peer.removals(ANY)).getFirst().event()).isEqualTo(EVENTS.getLast());
     }
 
     @Test
-    void usesOnlyOlderKindsAndReasonsWithAnOlderRelease() {
-        var peer = new PeerInstanceRecords(runtime, asking, OLD);
-        InstanceEvent notBack = event(Kind.REMOVED, Plain.CLIENT_NOT_BACK);
-        InstanceEvent requested = event(Kind.REMOVED, Plain.REQUEST_ELSEWHERE);
-
-        assertThat(await(peer.events(ORDERS)))
-                .containsExactly(notBack, notBack, notBack, requested);
-        assertThat(await(peer.removals(ANY)).getFirst().event()).isEqualTo(requested);
-    }
-
-    @Test
-    void tellsAnOlderNodeFromAnUnreachableNode() {
+    void aRemovalFailsAtAnUnreachableNode() {
         var peers = new PeerUnconfirmed(asking);
 
-        assertThat(await(peers.remove(NEW, Optional.of(ORDERS))))
-                .isEqualTo(UnconfirmedRemoval.Done.of(records.list()));
-        assertThat(await(peers.remove(OLD, Optional.empty())))
-                .isEqualTo(new UnconfirmedRemoval.TooOld());
+        assertThat(await(peers.remove(PEER, Optional.of(ORDERS))))
+                .isEqualTo(UnconfirmedRemoval.of(records.list()));
         assertThat(peers.remove(new NodeId("gone"), Optional.empty())).isCompletedExceptionally();
     }
 

@@ -241,7 +241,7 @@ public final class ClusterRuntime implements AutoCloseable {
     public Diagnosis diagnosis() {
         return new ClusterDiagnosis(
                 this::findingsByNode,
-                () -> membership.currentStatus().observation().notSharingFindings(),
+                
                 true);
     }
 

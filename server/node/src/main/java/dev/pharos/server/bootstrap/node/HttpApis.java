@@ -335,7 +335,6 @@ public final class HttpApis {
                 node.state()::whyUnreadable,
                 node.readiness()::unreadyReason,
                 findings,
-                console.diagnosis::notSharing,
                 () -> node.view().recent().ownNode().address().toString());
     }
 

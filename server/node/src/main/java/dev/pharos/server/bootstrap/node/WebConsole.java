@@ -289,7 +289,7 @@ final class WebConsole {
                         .orElse(
                                 (_, service) ->
                                         here.remove(service)
-                                                .thenApply(UnconfirmedRemoval.Done::of));
+                                                .thenApply(UnconfirmedRemoval::of));
         return new UnconfirmedService(
                 node.runtime(), node.services().catalog().writer(), node.view(), here, peers);
     }

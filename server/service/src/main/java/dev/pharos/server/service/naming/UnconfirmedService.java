@@ -59,10 +59,8 @@ public record UnconfirmedService(
      *
      * @param removed the number of different instances that the answering nodes have removed
      * @param silentNodes the nodes that did not answer. They may still list unconfirmed instances.
-     * @param olderNodes the nodes whose release has no unconfirmed instances. They remove the
-     *     instances of their clients after the usual timeouts.
      */
-    public record RemovalReport(int removed, List<String> silentNodes, List<String> olderNodes) {}
+    public record RemovalReport(int removed, List<String> silentNodes) {}
 
     public List<Unconfirmed> list(Caller caller, ServiceName service) {
         writer.access().requireRead(caller, service);
@@ -137,31 +135,23 @@ public record UnconfirmedService(
     }
 
     private CompletionStage<UnconfirmedRemoval> removeHere(Optional<ServiceName> service) {
-        return here.remove(service).thenApply(UnconfirmedRemoval.Done::of);
+        return here.remove(service).thenApply(UnconfirmedRemoval::of);
     }
 
     private static RemovalReport merge(List<NodeAnswer<UnconfirmedRemoval>> answers) {
         Set<UnconfirmedRemoval.Place> removed = new HashSet<>();
-        List<String> older = new ArrayList<>();
-        for (NodeAnswer<UnconfirmedRemoval> answer : answers) {
-            switch (answer.value().orElse(null)) {
-                case UnconfirmedRemoval.Done(var instances) -> removed.addAll(instances);
-                case UnconfirmedRemoval.TooOld _ -> older.add(answer.address());
-                case null -> {}
-            }
-        }
-        return new RemovalReport(removed.size(), NodeAnswer.silent(answers), List.copyOf(older));
+        answers.forEach(answer -> answer.value().ifPresent(one -> removed.addAll(one.instances())));
+        return new RemovalReport(removed.size(), NodeAnswer.silent(answers));
     }
 
     private CompletionStage<RemovalReport> log(
             Caller caller, Optional<ServiceName> service, RemovalReport report) {
         String line =
-                "remove-unconfirmed service=%s removed=%d silentNodes=%s olderNodes=%s"
+                "remove-unconfirmed service=%s removed=%d silentNodes=%s"
                         .formatted(
                                 service.map(Object::toString).orElse("*"),
                                 report.removed(),
-                                report.silentNodes(),
-                                report.olderNodes());
+                                report.silentNodes());
         return writer.decisions()
                 .logOutcome(caller, () -> line, CompletableFuture.completedStage(report));
     }

@@ -65,19 +65,11 @@ public record DeliveryService(
             int listeners,
             int upToDate,
             int onGray,
-            Integer heldByGray,
+            int heldByGray,
             List<LaggingListener> lagging,
             List<String> silentNodes,
             List<String> stoppedNodes,
             List<GrayState> grays) {
-        public Delivery {
-            // Pharos 0.3.0 does not send this number.
-            heldByGray = Objects.requireNonNullElse(heldByGray, onGray);
-            // Pharos 0.6.0 does not send these lists.
-            stoppedNodes = Objects.requireNonNullElse(stoppedNodes, List.of());
-            grays = Objects.requireNonNullElse(grays, List.of());
-        }
-
         /** Returns the number of listeners that are not up to date. */
         public int outdated() {
             return listeners - upToDate;

@@ -29,7 +29,4 @@ public interface Diagnosis {
      * The names of resources that the caller may not read are hidden.
      */
     List<Entry> shownTo(Predicate<Resource> mayRead);
-
-    /** Returns the reachable nodes that do not share their findings, as release 0.4.0 does not. */
-    List<NodeAddress> notSharing();
 }

@@ -8,29 +8,23 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** The answer of one node to the order to remove its unconfirmed instances. */
-public sealed interface UnconfirmedRemoval {
-    /** The node has removed these instances. */
-    record Done(List<Place> instances) implements UnconfirmedRemoval {
-        public Done {
-            instances = List.copyOf(instances);
-        }
-
-        public static Done of(List<UnconfirmedInstance> removed) {
-            return new Done(
-                    removed.stream().map(one -> new Place(one.service(), one.address())).toList());
-        }
+/** The unconfirmed instances that one node has removed on an operator's order. */
+public record UnconfirmedRemoval(List<Place> instances) {
+    public UnconfirmedRemoval {
+        instances = List.copyOf(instances);
     }
 
-    /** The node runs a release that has no unconfirmed instances. */
-    record TooOld() implements UnconfirmedRemoval {}
+    public static UnconfirmedRemoval of(List<UnconfirmedInstance> removed) {
+        return new UnconfirmedRemoval(
+                removed.stream().map(one -> new Place(one.service(), one.address())).toList());
+    }
 
     /** Identifies an instance on all nodes. */
-    record Place(ServiceName service, Instance.Address address) {}
+    public record Place(ServiceName service, Instance.Address address) {}
 
     /** Sends the order to other nodes. Thread-safe and non-blocking. */
     @FunctionalInterface
-    interface Peers {
+    public interface Peers {
         /**
          * Calls {@link UnconfirmedInstances#remove} on a node. Fails if the node does not answer.
          */
