@@ -78,30 +78,6 @@ final class ServiceHistoryFaultIT {
         }
     }
 
-    @Test
-    @Tag("all")
-    void answersBesideNodesWithoutAServiceHistory() throws Exception {
-        try (NodeCluster cluster =
-                NodeCluster.startFrom(
-                        EarlierRelease.SECOND.build(),
-                        Path.of("target", "service-history-mixed"),
-                        3)) {
-            NodeProcess old = cluster.nodes().getFirst();
-            NodeProcess upgraded = cluster.nodes().getLast();
-            upgraded.stop();
-            upgraded.restartWith(ServerBuild.current());
-            cluster.awaitLeader();
-            change(old, "POST", "orders", "port", "80", "metadata", LASTING);
-            awaitEverywhere(cluster.nodes(), hosts -> hosts.contains("127.0.0.1"));
-            change(upgraded, "DELETE", "orders", "port", "80");
-
-            assertThat(events(upgraded, "orders"))
-                    .hasSize(2)
-                    .endsWith("REMOVED REQUEST " + upgraded.address());
-            assertThat(history(upgraded, "orders")).contains("\"silentNodes\":[\"" + old.address());
-        }
-    }
-
     /**
      * Registers a dead instance and waits until it is unhealthy. Repeats this with a new service
      * after an election, because a node forgets its checks when it loses the lead.

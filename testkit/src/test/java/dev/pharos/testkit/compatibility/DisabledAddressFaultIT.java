@@ -59,35 +59,6 @@ final class DisabledAddressFaultIT {
         }
     }
 
-    @Test
-    @Tag("all")
-    void flagsLastWhileAMemberRunsAnOlderRelease() throws Exception {
-        try (NodeCluster cluster =
-                NodeCluster.startFrom(
-                        EarlierRelease.FIFTH.build(), NODES.resolve("mixed"), 3, OPTIONS)) {
-            NodeProcess first = cluster.nodes().getFirst();
-            NodeProcess last = cluster.nodes().getLast();
-            cluster.nodes()
-                    .subList(0, 2)
-                    .forEach(node -> RollingUpgradeFaultIT.upgrade(cluster, node));
-            send(first, "POST", INSTANCE, "before");
-            await().until(() -> isListed(last, "before"));
-            send(first, "PUT", INSTANCE, "before");
-            await().until(() -> !isListed(last, "before"));
-            assertThat(Cli.run("service", "disable", "before", "127.0.0.1:1", data(last)).status())
-                    .isZero();
-            assertThat(Cli.run("doctor", data(first)).text()).doesNotContain("expired-metadata");
-
-            RollingUpgradeFaultIT.upgrade(cluster, last);
-            send(last, "POST", INSTANCE, "later");
-            send(last, "PUT", INSTANCE, "later");
-            replaceInstances(last, List.of("before", "later"));
-
-            assertThat(isListed(last, "before")).isFalse();
-            assertThat(isListed(last, "later")).isTrue();
-        }
-    }
-
     /** Deregisters the instances, and registers them again when the last flag has expired. */
     private static void replaceInstances(NodeProcess node, List<String> services) {
         services.forEach(service -> send(node, "DELETE", INSTANCE, service));

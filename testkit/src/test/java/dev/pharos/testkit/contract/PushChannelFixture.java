@@ -242,7 +242,7 @@ final class PushChannelFixture implements AutoCloseable {
         return new LockService(
                 runtime,
                 state.of(LockState.SUBJECT),
-                new LockService.Cluster(log, OptionalLong::empty, Optional::empty),
+                new LockService.Cluster(log, OptionalLong::empty),
                 new LockService.Leases(NEVER, NEVER));
     }
 

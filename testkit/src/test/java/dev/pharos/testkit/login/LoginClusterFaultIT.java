@@ -50,7 +50,7 @@ final class LoginClusterFaultIT {
                             .toArray(String[]::new);
             try (NodeCluster cluster =
                     NodeCluster.startFrom(
-                            EarlierRelease.THIRD.build(), FOLDER.resolve("nodes"), 3, options)) {
+                            EarlierRelease.LAST.build(), FOLDER.resolve("nodes"), 3, options)) {
                 List<LoginSite> sites = cluster.nodes().stream().map(LoginSite::new).toList();
                 upgrade(cluster, sites, provider);
                 turnLoginsOn(cluster, sites);
@@ -77,19 +77,6 @@ final class LoginClusterFaultIT {
             await().untilAsserted(() -> assertThat(site.rights(session)).contains("OIDC_ann"));
         }
         assertThat(first.rights(provider.programToken())).contains("OIDC_shop");
-        assertThat(
-                        first.send(
-                                        first.admin,
-                                        "POST",
-                                        LoginSite.TOKENS,
-                                        "name",
-                                        "early",
-                                        "roles",
-                                        "developers")
-                                .body())
-                .contains("cannot use API tokens yet");
-        assertThat(first.asAdmin("GET", REPORT))
-                .contains("\"complete\":false", "\"mode\":\"unknown\"");
         upgrade(cluster, cluster.nodes().getLast());
     }
 

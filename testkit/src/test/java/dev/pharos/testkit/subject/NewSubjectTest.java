@@ -153,7 +153,7 @@ final class NewSubjectTest {
                 answer(node.state.snapshot()),
                 SUBJECTS,
                 part -> earlier.add(ByteBuffer.wrap(part)));
-        assertThat(earlier.snapshot().level()).isEqualTo(FeatureLevel.FIRST.number());
+        assertThat(earlier.snapshot().level()).isEqualTo(FeatureLevel.BASE.number());
         members = List.of(UPGRADED);
     }
 

@@ -1,7 +1,7 @@
 package dev.pharos.core.access;
 
-import static dev.pharos.core.command.FeatureLevel.ACCOUNTS;
 
+import static dev.pharos.core.command.FeatureLevel.BASE;
 import dev.pharos.core.command.Command;
 import dev.pharos.core.command.Declaration;
 import dev.pharos.core.command.Declaration.Audit;
@@ -53,14 +53,9 @@ public sealed interface AccessCommand extends Command<Outcome> {
                     RevokeRole _,
                     GrantPermission _,
                     RevokePermission _,
-                    SetSigningKey _ ->
-                    ACCOUNTS;
-            // Every release that can share a cluster with this release reads audit entries. So
-            // they need not wait until each member has reported its release.
-            case RecordChange entry -> FeatureLevel.FIRST.storing(entry.change());
-            case CreateToken _, RevokeToken _, RecordTokenUses _ -> FeatureLevel.API_TOKENS;
+                    SetSigningKey _, RecordChange _, CreateToken _, RevokeToken _, RecordTokenUses _ -> BASE;
             case LogOut _ -> FeatureLevel.LOGOUTS;
-            case Coded _ -> FeatureLevel.CODED_TEXTS;
+            case Coded(AccessCommand command) -> command.level();
         };
     }
 
@@ -203,16 +198,11 @@ public sealed interface AccessCommand extends Command<Outcome> {
      * @param change the code of a {@link Phrase}, or an English text
      */
     record RecordChange(String change, Author author, long atMillis) implements AccessCommand {
-
-        @Override
-        public RecordChange forOlderRelease() {
-            return new RecordChange(Phrase.decode(change).english(), author, atMillis);
-        }
     }
 
     /**
      * Applies another command, and stores its audit entry as a code. A command without this wrapper
-     * stores the English text, as older releases do.
+     * stores the English text, as in data of format 4 or older.
      */
     record Coded(AccessCommand command) implements AccessCommand {
         @Override
@@ -223,11 +213,6 @@ public sealed interface AccessCommand extends Command<Outcome> {
         @Override
         public long atMillis() {
             return command.atMillis();
-        }
-
-        @Override
-        public AccessCommand forOlderRelease() {
-            return command;
         }
     }
 

@@ -15,13 +15,4 @@ public interface Command<O extends Outcome> {
      * read it.
      */
     Declaration declaration();
-
-    /**
-     * Returns the command to store instead while a member cannot read this command. For example, it
-     * has English texts instead of codes. By default there is no substitute, so the command is
-     * refused.
-     */
-    default Command<O> forOlderRelease() {
-        return this;
-    }
 }

@@ -1,8 +1,7 @@
 package dev.pharos.core.config;
 
-import static dev.pharos.core.command.FeatureLevel.FIRST;
-import static dev.pharos.core.command.FeatureLevel.REVIEW;
 
+import static dev.pharos.core.command.FeatureLevel.BASE;
 import dev.pharos.core.command.Command;
 import dev.pharos.core.command.Declaration;
 import dev.pharos.core.command.Declaration.Audit;
@@ -86,10 +85,10 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
     default Declaration declaration() {
         return switch (this) {
             case Publish publish -> ofConfig(publish.level(), publish.key(), publish::line);
-            case Remove(ConfigKey key, _, _) -> ofConfig(FIRST, key, () -> "remove config=" + key);
+            case Remove(ConfigKey key, _, _) -> ofConfig(BASE, key, () -> "remove config=" + key);
             case RemoveGray(ConfigKey key, String name, var expected, _, _) ->
                     ofConfig(
-                            expected.isPresent() ? FeatureLevel.GRAY_CONDITIONS : FIRST,
+                            expected.isPresent() ? FeatureLevel.GRAY_CONDITIONS : BASE,
                             key,
                             () -> "remove config=" + key + " gray=" + name);
             case ChangeSet set ->
@@ -99,20 +98,16 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
                             Audit.HISTORY,
                             () -> "change configs=" + ConfigKey.brief(set.keys()));
             case CancelPublication(long number, _) ->
-                    ofUpkeep(
-                            REVIEW,
-                            new Phrase("change requests"),
+                    ofUpkeep(new Phrase("change requests"),
                             "cancel-publication number=" + number);
             case ReplaceContents replace ->
-                    ofUpkeep(
-                            replace.replacements().level(),
-                            new Phrase("encryption"),
+                    ofUpkeep(new Phrase("encryption"),
                             "replace-contents");
-            case PurgeHistory _ -> ofUpkeep(FIRST, new Phrase("the history"), "purge-history");
-            case TrimHistory _ -> ofUpkeep(FIRST, new Phrase("the history"), "trim-history");
+            case PurgeHistory _ -> ofUpkeep(new Phrase("the history"), "purge-history");
+            case TrimHistory _ -> ofUpkeep(new Phrase("the history"), "trim-history");
             case LimitCapacity limit ->
                     new Declaration(
-                            FIRST,
+                            BASE,
                             new Right.Admin(new Phrase("capacities")),
                             Audit.TRAIL,
                             limit::describe);
@@ -171,19 +166,7 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
 
         private FeatureLevel level() {
             boolean hasDigest = expected.flatMap(Expected::metadataDigest).isPresent();
-            if (hasDigest && gray.isPresent()) {
-                return FeatureLevel.GRAY_CONDITIONS;
-            }
-            if (key.isCipherByGroup() && content.isEncryptedByNode()) {
-                return FeatureLevel.CIPHER_ASSETS;
-            }
-            if (hasDigest) {
-                return FeatureLevel.METADATA_CONDITIONS;
-            }
-            boolean hasPercentage =
-                    gray.orElse(null) instanceof GrayRelease.AddressRule byAddress
-                            && byAddress.percent() > 0;
-            return hasPercentage ? REVIEW : FIRST;
+            return hasDigest && gray.isPresent() ? FeatureLevel.GRAY_CONDITIONS : BASE;
         }
     }
 
@@ -310,9 +293,8 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
         private FeatureLevel level() {
             return steps.stream()
                     .map(step -> step.declaration().level())
-                    .filter(one -> one.number() > REVIEW.number())
                     .max(Comparator.comparingInt(FeatureLevel::number))
-                    .orElse(REVIEW);
+                    .orElse(BASE);
         }
     }
 
@@ -392,12 +374,12 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
         return new Declaration(level, new Right.Write(Resource.of(key)), Audit.HISTORY, line);
     }
 
-    private static Declaration ofUpkeep(FeatureLevel level, Phrase subject, String line) {
-        return new Declaration(level, new Right.Admin(subject), Audit.LOG_FILE, () -> line);
+    private static Declaration ofUpkeep(Phrase subject, String line) {
+        return new Declaration(BASE, new Right.Admin(subject), Audit.LOG_FILE, () -> line);
     }
 
     private static Declaration ofNamespace(Phrase line) {
         return new Declaration(
-                FIRST, new Right.Admin(new Phrase("namespaces")), Audit.TRAIL, () -> line);
+                BASE, new Right.Admin(new Phrase("namespaces")), Audit.TRAIL, () -> line);
     }
 }

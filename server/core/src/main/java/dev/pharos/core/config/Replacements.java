@@ -48,11 +48,4 @@ public record Replacements(List<Replacement> all) implements ContentMapping {
     public long bytes() {
         return all.stream().mapToLong(one -> MemorySize.of(one.text())).sum();
     }
-
-    /** Returns the level at which nodes can read the new contents. */
-    public FeatureLevel level() {
-        return keys().stream().anyMatch(ConfigKey::isCipherByGroup)
-                ? FeatureLevel.CIPHER_ASSETS
-                : FeatureLevel.ENCRYPTION;
-    }
 }

@@ -18,18 +18,16 @@ public sealed interface EncryptionCommand extends Command<Outcome> {
     @Override
     default Declaration declaration() {
         return switch (this) {
-            case Survey _ -> declare(FeatureLevel.ENCRYPTION, Audit.LOG_FILE, "survey-keys");
+            case Survey _ -> declare(Audit.LOG_FILE, "survey-keys");
             case Begin(String key) ->
                     declare(
-                            FeatureLevel.ENCRYPTION,
                             Audit.TRAIL,
                             key.isEmpty()
                                     ? new Phrase("stop-encryption")
                                     : new Phrase("start-encryption key={key}").with("key", key));
-            case Report _ -> declare(FeatureLevel.ENCRYPTION, Audit.LOG_FILE, "report-keys");
-            case Advance advance ->
+            case Report _ -> declare(Audit.LOG_FILE, "report-keys");
+            case Advance _ ->
                     declare(
-                            FeatureLevel.ENCRYPTION.storing(advance.trouble()),
                             Audit.LOG_FILE,
                             "advance-encryption");
         };
@@ -58,14 +56,9 @@ public sealed interface EncryptionCommand extends Command<Outcome> {
      */
     record Advance(long round, EncryptionView.Phase phase, String trouble)
             implements EncryptionCommand {
-
-        @Override
-        public Advance forOlderRelease() {
-            return new Advance(round, phase, Phrase.decode(trouble).english());
-        }
     }
 
-    private static Declaration declare(FeatureLevel level, Audit audit, Object line) {
-        return new Declaration(level, new Right.Admin(new Phrase("encryption")), audit, () -> line);
+    private static Declaration declare(Audit audit, Object line) {
+        return new Declaration(FeatureLevel.BASE, new Right.Admin(new Phrase("encryption")), audit, () -> line);
     }
 }

@@ -16,12 +16,12 @@ public sealed interface HoldCommand extends Command<Outcome> {
     @Override
     default Declaration declaration() {
         return switch (this) {
-            case Add _ -> declare(FeatureLevel.HOLDS, Audit.LOG_FILE, "add-holds");
+            case Add _ -> declare(FeatureLevel.BASE, Audit.LOG_FILE, "add-holds");
             case AddOwners _ -> declare(FeatureLevel.LOGOUTS, Audit.LOG_FILE, "add-hold-owners");
-            case Remove _ -> declare(FeatureLevel.HOLDS, Audit.LOG_FILE, "remove-holds");
+            case Remove _ -> declare(FeatureLevel.BASE, Audit.LOG_FILE, "remove-holds");
             case Discard(List<ConfigKey> keys) ->
                     declare(
-                            FeatureLevel.HOLDS,
+                            FeatureLevel.BASE,
                             Audit.TRAIL,
                             new Phrase("release-holds configs={configs}")
                                     .with("configs", ConfigKey.briefPhrase(keys)));

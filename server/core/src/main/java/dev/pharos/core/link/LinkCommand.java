@@ -63,6 +63,6 @@ public sealed interface LinkCommand extends Command<Outcome> {
 
     private static Declaration declared(Audit audit, Supplier<?> line) {
         return new Declaration(
-                FeatureLevel.LINKS, new Right.Admin(new Phrase("links")), audit, line);
+                FeatureLevel.BASE, new Right.Admin(new Phrase("links")), audit, line);
     }
 }

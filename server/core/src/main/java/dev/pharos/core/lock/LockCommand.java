@@ -13,7 +13,7 @@ public sealed interface LockCommand extends Command<LockOutcome> {
     @Override
     default Declaration declaration() {
         return new Declaration(
-                FeatureLevel.LOCKS, new Right.Anyone(), Declaration.Audit.LOG_FILE, this::line);
+                FeatureLevel.BASE, new Right.Anyone(), Declaration.Audit.LOG_FILE, this::line);
     }
 
     private String line() {

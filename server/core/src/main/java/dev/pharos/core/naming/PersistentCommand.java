@@ -1,8 +1,8 @@
 package dev.pharos.core.naming;
 
+import static dev.pharos.core.command.FeatureLevel.BASE;
 import static dev.pharos.core.command.Declaration.Audit.LOG_FILE;
 import static dev.pharos.core.command.Declaration.Audit.TRAIL;
-import static dev.pharos.core.command.FeatureLevel.FIRST;
 import static dev.pharos.core.naming.Instance.Address.listed;
 
 import dev.pharos.core.command.Command;
@@ -80,8 +80,7 @@ public sealed interface PersistentCommand extends Command<Outcome> {
                             || this instanceof Unpersist
                             || this instanceof MarkHealth;
             Right right = new Right.Write(Resource.of(service()));
-            FeatureLevel level = shortLived() ? FeatureLevel.SHORT_LIVED_OVERRIDES : FIRST;
-            return new Declaration(level, right, isRoutine ? LOG_FILE : TRAIL, this::line);
+            return new Declaration(BASE, right, isRoutine ? LOG_FILE : TRAIL, this::line);
         }
 
         /** Returns whether the command sets or removes a short-lived {@link InstanceOverride}. */
@@ -149,7 +148,7 @@ public sealed interface PersistentCommand extends Command<Outcome> {
         @Override
         public Declaration declaration() {
             return new Declaration(
-                    FIRST,
+                    BASE,
                     new Right.Admin(new Phrase("the naming settings")),
                     TRAIL,
                     () -> setting.line(value));
@@ -168,14 +167,6 @@ public sealed interface PersistentCommand extends Command<Outcome> {
             Declaration inner = command.declaration();
             return new Declaration(
                     FeatureLevel.SERVICE_CONDITIONS, inner.right(), inner.audit(), inner.line());
-        }
-
-        /**
-         * The node has already compared the versions, so only a simultaneous write goes unnoticed.
-         */
-        @Override
-        public Command<Outcome> forOlderRelease() {
-            return command.forOlderRelease();
         }
     }
 
@@ -244,11 +235,6 @@ public sealed interface PersistentCommand extends Command<Outcome> {
 
         public AdjustOverride withShortLived(boolean isShortLived) {
             return new AdjustOverride(service, target, enabled, weight, metadata, isShortLived);
-        }
-
-        @Override
-        public AdjustOverride forOlderRelease() {
-            return withShortLived(false);
         }
 
         InstanceOverride applyTo(InstanceOverride before) {

@@ -1,7 +1,7 @@
 package dev.pharos.core.review;
 
-import static dev.pharos.core.command.FeatureLevel.REVIEW;
 
+import static dev.pharos.core.command.FeatureLevel.BASE;
 import dev.pharos.core.command.Command;
 import dev.pharos.core.command.Declaration;
 import dev.pharos.core.command.Declaration.Audit;
@@ -34,44 +34,24 @@ public sealed interface ReviewCommand extends Command<Outcome> {
             case Create create -> ofProposal(create.proposal(), Audit.TRAIL);
             case CreateAndPublish both -> ofProposal(both.create().proposal(), Audit.LOG_FILE);
             case Revise revise -> ofProposal(revise.proposal(), Audit.TRAIL);
-            case Approve _, Reject _, Withdraw _, RecordRelease _ -> ofRequest(REVIEW, Audit.TRAIL);
-            case Comment _, BeginPublication _ -> ofRequest(REVIEW, Audit.LOG_FILE);
-            case EndPublication end ->
-                    ofRequest(REVIEW.storing(end.failure().orElse("")), Audit.LOG_FILE);
-            case ReplaceContents replace ->
-                    new Declaration(
-                            replace.replacements().level(),
+            case Approve _, Reject _, Withdraw _, RecordRelease _ -> ofRequest(Audit.TRAIL);
+            case Comment _, BeginPublication _, EndPublication _ -> ofRequest(Audit.LOG_FILE);
+            case ReplaceContents _ ->
+ new Declaration(BASE,
                             new Right.Admin(new Phrase("encryption")),
                             Audit.LOG_FILE,
                             this::line);
-            case Protect _, Unprotect _ -> ofNamespace(REVIEW);
-            case SetSyntaxCheck _ -> ofNamespace(FeatureLevel.SYNTAX_CHECKS);
+            case Protect _, Unprotect _, SetSyntaxCheck _ ->
+                    new Declaration(BASE, new Right.Admin(new Phrase("namespaces")), Audit.TRAIL, this::line);
         };
     }
 
     private Declaration ofProposal(Proposal proposal, Audit audit) {
-        boolean hasEncryptedAsset =
-                proposal.changes().stream()
-                        .filter(change -> change.key().isCipherByGroup())
-                        .flatMap(
-                                change ->
-                                        Stream.concat(
-                                                change.before().stream(), change.after().stream()))
-                        .anyMatch(version -> version.content().isEncryptedByNode());
-        return new Declaration(
-                hasEncryptedAsset ? FeatureLevel.CIPHER_ASSETS : REVIEW,
-                new Right.WriteAll(proposal.keys()),
-                audit,
-                this::line);
+        return new Declaration(BASE, new Right.WriteAll(proposal.keys()), audit, this::line);
     }
 
-    private Declaration ofRequest(FeatureLevel level, Audit audit) {
-        return new Declaration(level, new Right.Anyone(), audit, this::line);
-    }
-
-    private Declaration ofNamespace(FeatureLevel level) {
-        return new Declaration(
-                level, new Right.Admin(new Phrase("namespaces")), Audit.TRAIL, this::line);
+    private Declaration ofRequest(Audit audit) {
+        return new Declaration(BASE, new Right.Anyone(), audit, this::line);
     }
 
     private Object line() {
@@ -206,12 +186,6 @@ public sealed interface ReviewCommand extends Command<Outcome> {
      */
     record EndPublication(long number, Optional<String> failure, AuditStamp by)
             implements ReviewCommand {
-
-        @Override
-        public EndPublication forOlderRelease() {
-            return new EndPublication(
-                    number, failure.map(code -> Phrase.decode(code).english()), by);
-        }
     }
 
     /** Replaces the contents in requests with their encrypted or decrypted form. */

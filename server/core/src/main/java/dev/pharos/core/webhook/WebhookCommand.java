@@ -29,12 +29,10 @@ public sealed interface WebhookCommand extends Command<Outcome> {
                     declared(Audit.LOG_FILE, () -> "queue-events count=" + advance.events().size());
             case Observe observe ->
                     declared(
-                            observe.level(),
                             Audit.LOG_FILE,
                             () -> "observe-conditions count=" + observe.transitions().size());
             case RecordAttempt attempt ->
                     declared(
-                            FeatureLevel.REVIEW.storing(attempt.failure().orElse("")),
                             Audit.LOG_FILE,
                             () -> "record-delivery webhook=" + attempt.name());
         };
@@ -81,14 +79,6 @@ public sealed interface WebhookCommand extends Command<Outcome> {
         public Observe {
             transitions = List.copyOf(transitions);
         }
-
-        private FeatureLevel level() {
-            return transitions.stream()
-                    .flatMap(one -> one.event().stream())
-                    .map(WebhookEvent::level)
-                    .max(Comparator.comparingInt(FeatureLevel::number))
-                    .orElse(FeatureLevel.REVIEW);
-        }
     }
 
     /**
@@ -108,19 +98,9 @@ public sealed interface WebhookCommand extends Command<Outcome> {
      */
     record RecordAttempt(String name, long upTo, Optional<String> failure, long atMillis)
             implements WebhookCommand {
-
-        @Override
-        public RecordAttempt forOlderRelease() {
-            return new RecordAttempt(
-                    name, upTo, failure.map(code -> Phrase.decode(code).english()), atMillis);
-        }
     }
 
     private static Declaration declared(Audit audit, Supplier<?> line) {
-        return declared(FeatureLevel.REVIEW, audit, line);
-    }
-
-    private static Declaration declared(FeatureLevel level, Audit audit, Supplier<?> line) {
-        return new Declaration(level, new Right.Admin(new Phrase("webhooks")), audit, line);
+        return new Declaration(FeatureLevel.BASE, new Right.Admin(new Phrase("webhooks")), audit, line);
     }
 }

@@ -56,20 +56,6 @@ public record WebhookEvent(
         };
     }
 
-    /** Returns the feature level that a node needs to read this event. */
-    public FeatureLevel level() {
-        return switch (type) {
-            case CONFIG_PUBLISHED,
-                    CONFIG_REMOVED,
-                    REQUEST_WAITING,
-                    SERVICE_DOWN,
-                    FINDING_REPORTED,
-                    WEBHOOK_TEST ->
-                    FeatureLevel.REVIEW;
-            case REQUEST_APPROVED, REQUEST_REJECTED -> FeatureLevel.DECISION_EVENTS;
-        };
-    }
-
     /** Returns the value of a detail, or an empty string if the event has no such detail. */
     public String detail(String name) {
         return details.getOrDefault(name, "");

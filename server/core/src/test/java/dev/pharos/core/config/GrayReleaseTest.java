@@ -32,31 +32,4 @@ final class GrayReleaseTest {
             GrayRelease.AddressRule rule = new GrayRelease.AddressRule(percent + "%");
             Set<ConfigReader> now =
                     readers.stream().filter(rule::matches).collect(Collectors.toSet());
-
-            assertThat(now.containsAll(before)).isTrue();
-            assertThat(now.size()).isBetween(20 * percent - 60, 20 * percent + 60);
-            before = now;
-        }
-        assertThat(before).hasSameSizeAs(readers);
-    }
-
-    /** A node of an earlier release would serve the formal version instead. */
-    @Test
-    void onlyAPercentageNeedsTheNewLevel() {
-        assertThat(level("127.0.0.1, 5%")).isEqualTo(FeatureLevel.REVIEW);
-        assertThat(level("fe80::1%1,101%,0%")).isEqualTo(FeatureLevel.FIRST);
-    }
-
-    private static FeatureLevel level(String ips) {
-        return new ConfigCommand.Publish(
-                        new ConfigKey(Namespace.PUBLIC, "G", "a"),
-                        ConfigContent.of("x", "", ""),
-                        ConfigMetadata.NONE,
-                        Optional.of(new GrayRelease.AddressRule(ips)),
-                        Optional.empty(),
-                        new Author("", ""),
-                        0)
-                .declaration()
-                .level();
-    }
 }

@@ -41,18 +41,7 @@ public record LevelGate(MemberLevels members, StateMachines state) {
                                 new Phrase("upgrade and start all nodes of the cluster")));
     }
 
-    /**
-     * Returns whether any member has reported that its release is too old for the given feature
-     * level.
-     */
-    public boolean awaitsUpgrade(FeatureLevel level) {
-        return missing(level).stream().anyMatch(one -> one.level().isPresent());
-    }
-
-    /**
-     * Wraps a command log so that it refuses a command if any member cannot read that command. A
-     * command that has a substitute for older releases is replaced instead.
-     */
+    /** Wraps a command log so that it refuses a command if any member cannot read that command. */
     public CommandLog guard(CommandLog log) {
         return new CommandLog() {
             @Override
@@ -61,16 +50,6 @@ public record LevelGate(MemberLevels members, StateMachines state) {
                 FeatureLevel level = command.declaration().level();
                 if (level.number() <= state.level().get()) {
                     return log.append(command, deadline);
-                }
-                Command<O> older = command.forOlderRelease();
-                if (older.declaration().level().number() < level.number()) {
-                    return confirm(level, deadline)
-                            .handle((_, refused) -> refused == null)
-                            .thenCompose(
-                                    isAllowed ->
-                                            isAllowed
-                                                    ? log.append(command, deadline)
-                                                    : append(older, deadline));
                 }
                 return confirm(level, deadline).thenCompose(_ -> log.append(command, deadline));
             }

@@ -50,9 +50,8 @@ public final class PendingRequests {
      */
     public CompletionStage<Void> during(
             Caller caller, PersistentCommand command, Supplier<CompletionStage<Void>> appending) {
-        // The log may store either form of the command, so both forms have the same key.
         return during(
-                command.forOlderRelease(),
+                command,
                 new Request(new EventReason.Requested(caller, ""), List.of()),
                 appending);
     }
@@ -106,7 +105,7 @@ public final class PendingRequests {
     }
 
     Optional<EventReason> find(PersistentCommand command) {
-        return Optional.ofNullable(requests.get(command.forOlderRelease())).map(Request::reason);
+        return Optional.ofNullable(requests.get(command)).map(Request::reason);
     }
 
     Optional<EventReason> find(EphemeralCommand command) {

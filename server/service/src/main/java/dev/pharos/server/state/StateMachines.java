@@ -39,7 +39,7 @@ public record StateMachines(
             NamingStateMachine naming,
             ConfigStateMachine configs,
             List<SubjectMachine<?, ?>> subjects) {
-        this(naming, configs, subjects, new AtomicInteger(FeatureLevel.FIRST.number()));
+        this(naming, configs, subjects, new AtomicInteger(FeatureLevel.BASE.number()));
     }
 
     /** Returns a copy that uses another state machine for configurations. */

@@ -1,5 +1,6 @@
 package dev.pharos.server.state;
 
+import dev.pharos.core.sync.SyncCommand;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.core.access.AccessCommand;
@@ -42,48 +43,19 @@ final class LevelGateTest {
         CommandLog log =
                 new DelayedBarrierLog(new InMemoryCommandLog(runtime, state), () -> caughtUp);
         var command =
-                new AccessCommand.CreateUser("ann", "hash", new Author("nacos", "127.0.0.1"), 1);
+                new SyncCommand(List.of());
 
         var appended =
                 new LevelGate(() -> members, state)
                         .guard(log)
                         .append(command)
                         .toCompletableFuture();
-        members.add(new Member("b:8848", OptionalInt.of(FeatureLevel.FIRST.number())));
+        members.add(new Member("b:8848", OptionalInt.of(FeatureLevel.BASE.number())));
         caughtUp.complete(null);
 
         assertThat(appended).isCompletedExceptionally();
         assertThat(appended.exceptionNow()).hasMessageContaining("b:8848 runs an earlier release");
-        assertThat(state.level()).hasValue(FeatureLevel.FIRST.number());
-    }
-
-    @Test
-    void storesEnglishTextsUntilAllMembersReadCodes() {
-        List<Member> members =
-                new ArrayList<>(
-                        List.of(new Member("b:8848", OptionalInt.of(FeatureLevel.LINKS.number()))));
-        CommandLog log =
-                new LevelGate(() -> members, state).guard(new InMemoryCommandLog(runtime, state));
-        Author author = new Author("nacos", "127.0.0.1");
-        String code = new Phrase("clear the login report").encode();
-        Consumer<String> change =
-                user -> {
-                    var _ =
-                            log.append(
-                                    new AccessCommand.Coded(
-                                            new AccessCommand.CreateUser(user, "hash", author, 1)));
-                    var _ = log.append(new AccessCommand.RecordChange(code, author, 1));
-                };
-
-        change.accept("ann");
-        assertThat(state.level()).hasValue(FeatureLevel.ACCOUNTS.number());
-        members.set(0, new Member("b:8848", OptionalInt.of(FeatureLevel.CODED_TEXTS.number())));
-        change.accept("bob");
-
-        assertThat(state.level()).hasValue(FeatureLevel.CODED_TEXTS.number());
-        assertThat(state.of(AccessState.SUBJECT).view().audit().values())
-                .map(entry -> Phrase.decode(entry.stored()).chinese())
-                .containsExactly("create user ann", "clear the login report", "创建用户 bob", "清空鉴权报告");
+        assertThat(state.level()).hasValue(FeatureLevel.BASE.number());
     }
 
     @Test

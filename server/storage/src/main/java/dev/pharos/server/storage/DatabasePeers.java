@@ -108,13 +108,8 @@ public record DatabasePeers(
     }
 
     private CompletionStage<Boolean> ask(NodeId node, LongConsumer revisions) {
-        int level = levelOf.applyAsInt(node);
-        if (level == 0 || !network.reaches(node)) {
+        if (levelOf.applyAsInt(node) == 0 || !network.reaches(node)) {
             return CompletableFuture.completedStage(false);
-        }
-        if (level < FeatureLevel.DATABASE_REVISIONS.number()) {
-            // An older release cannot be asked, so this node relies on its hints.
-            return CompletableFuture.completedStage(true);
         }
         return network.request(node, Topic.DATABASE_REVISION, NOTHING, Freshness.LAG_MAX)
                 .thenAccept(answer -> revisions.accept(decode(answer)))

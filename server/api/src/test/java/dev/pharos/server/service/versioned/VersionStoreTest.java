@@ -157,36 +157,10 @@ final class VersionStoreTest {
         assertThat(state.configs().configs(Namespace.PUBLIC)).hasSize(2);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"mcp", "agent"})
-    void writesBesideANodeOfTheLastRelease(String kind) {
-        members.add(new Member("b:8848", OptionalInt.of(FeatureLevel.REVIEW.number() - 1)));
-        release(kind, "1").join();
-        release(kind, "2").join();
-        remove(kind, Optional.of("2")).join();
-        assertThat(versions(kind)).containsExactly("1");
-
-        remove(kind, Optional.empty()).join();
-        assertThat(state.configs().configs(Namespace.PUBLIC)).isEmpty();
-        assertThat(state.level()).hasValue(FeatureLevel.FIRST.number());
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"mcp", "agent"})
-    void keepsTheLastVersionWhileAMemberIsOfAnUnknownRelease(String kind) {
-        members.add(new Member("b:8848", OptionalInt.empty()));
-        release(kind, "1").join();
-        release(kind, "2").join();
-        remove(kind, Optional.of("2")).join();
-
-        assertThatThrownBy(remove(kind, Optional.of("1"))::join).hasMessageContaining("b:8848");
-        assertThat(versions(kind)).containsExactly("1");
-    }
-
     @Test
     void leavesTheWayBackOpenWhenAnMcpServerIsPublished() {
         release("mcp", "1").join();
-        assertThat(state.level()).hasValue(FeatureLevel.FIRST.number());
+        assertThat(state.level()).hasValue(FeatureLevel.BASE.number());
     }
 
     @Test

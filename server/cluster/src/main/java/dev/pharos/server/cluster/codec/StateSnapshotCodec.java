@@ -107,9 +107,7 @@ public final class StateSnapshotCodec {
                 Format.entry(PersistentCommandCodec.SETTING, Formats.TEXT),
                 naming.settings().set().entrySet());
         subjects.codecs().forEach(codec -> write(snapshot, codec, parts));
-        if (snapshot.level() > FeatureLevel.ACCOUNTS.number()) {
             parts.add(LEVEL, Formats.INT32, snapshot.level());
-        }
     }
 
     private static <V> void write(StateSnapshot snapshot, SubjectCodec<?, V> codec, Parts parts) {

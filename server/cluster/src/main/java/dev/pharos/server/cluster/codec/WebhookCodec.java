@@ -40,9 +40,12 @@ final class WebhookCodec {
         return codec;
     }
 
-    /** Returns whether the command contains event types that release 0.3.0 lacks. */
+    /** The stored format gives a command with approvals or rejections a type of its own. */
     private static boolean hasDecisions(Observe observe) {
-        return observe.declaration().level().equals(FeatureLevel.DECISION_EVENTS);
+        return observe.transitions().stream()
+                .flatMap(one -> one.event().stream())
+                .map(WebhookEvent::type)
+                .anyMatch(type -> type == WebhookEvent.Type.REQUEST_APPROVED || type == WebhookEvent.Type.REQUEST_REJECTED);
     }
 
     private static WebhookView position(WebhookView view, Fields<WebhookView> io) {

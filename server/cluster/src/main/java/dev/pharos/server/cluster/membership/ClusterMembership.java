@@ -86,7 +86,7 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
 
     private volatile StateMemoryLimits peerMemoryLimits = StateMemoryLimits.NONE;
     private volatile NodeTrouble trouble = NodeTrouble.NONE;
-    private volatile IntSupplier usedLevel = FeatureLevel.FIRST::number;
+    private volatile IntSupplier usedLevel = FeatureLevel.BASE::number;
 
     private volatile MembershipObserver observer = _ -> {};
 

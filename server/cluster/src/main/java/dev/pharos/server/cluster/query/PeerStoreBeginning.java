@@ -36,7 +36,6 @@ public final class PeerStoreBeginning implements AutoCloseable {
 
     private final PeerNetwork network;
     private final ClusterView view;
-    private final ToIntFunction<NodeId> levels;
     private final Beginning own;
     private final RepeatingTimer timer = new RepeatingTimer();
     private final Set<NodeId> answered = new HashSet<>();
@@ -51,8 +50,7 @@ public final class PeerStoreBeginning implements AutoCloseable {
     }
 
     public PeerStoreBeginning(
-            PeerNetwork network, ClusterView view, ToIntFunction<NodeId> levels, Beginning own) {
-        this.levels = levels;
+            PeerNetwork network, ClusterView view, Beginning own) {
         this.network = network;
         this.view = view;
         this.own = own;
@@ -89,12 +87,7 @@ public final class PeerStoreBeginning implements AutoCloseable {
     }
 
     private void ask(NodeId node, String cluster) {
-        int level = levels.applyAsInt(node);
-        // A member of an older release can hold nothing, so its store counts as established.
-        long millis =
-                level > 0 && level < FeatureLevel.HOLDS.number()
-                        ? ESTABLISHED
-                        : BEGINNING
+        long millis = BEGINNING
                                 .ask(network, node, cluster, TIMEOUT)
                                 .exceptionally(_ -> NO_ANSWER)
                                 .toCompletableFuture()

@@ -196,9 +196,7 @@ public final class EphemeralReplication implements AutoCloseable {
     private void reportSilence(List<SilentClient> clients) {
         List<byte[]> messages = SilenceReports.messages(clients, runtime.steadyMillis());
         for (NodeId peer : peers.ids()) {
-            if (levels.applyAsInt(peer) >= FeatureLevel.SILENCE_REPORTS.number()) {
                 messages.forEach(message -> network.send(peer, Topic.REPLICATION, message));
-            }
         }
     }
 

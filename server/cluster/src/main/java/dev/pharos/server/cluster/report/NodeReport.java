@@ -155,7 +155,7 @@ public record NodeReport(
                         in.optional(STATUS::read),
                         in.each(NamingFields.NODE::read),
                         in.hasMore() ? in.optional(MEMORY::read) : Optional.empty(),
-                        in.hasMore() ? in.int32() : FeatureLevel.FIRST.number(),
+                        in.hasMore() ? in.int32() : 0,
                         in.hasMore() ? trouble(in) : NodeTrouble.NONE,
                         in.hasMore() ? in.optional(ByteReader::int64) : Optional.empty(),
                         in.hasMore() ? in.optional(DETAILS::read) : Optional.empty());

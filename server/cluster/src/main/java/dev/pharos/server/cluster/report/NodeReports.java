@@ -1,5 +1,6 @@
 package dev.pharos.server.cluster.report;
 
+import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.transport.Handshake;
 import dev.pharos.server.cluster.transport.PeerConnections;
@@ -74,6 +75,10 @@ public final class NodeReports implements PeerNetwork.MessageHandler {
         try {
             Optional<ReceivedReport> last = Optional.ofNullable(receivedReports.get(from));
             NodeReport report = NodeReport.decode(message, last.map(one -> one.report.seeds()));
+            if (report.level() < FeatureLevel.BASE.number()) {
+                connections.refuseRelease(from);
+                return CompletableFuture.completedStage(NOTHING);
+            }
             if (receivedReports.size() >= KEPT_MAX) {
                 long since = runtime.steadyMillis() - maxAge.toMillis();
                 receivedReports.values().removeIf(one -> one.atMillis < since);

@@ -127,8 +127,11 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
         ClusterSecret.Transcript transcript =
                 new ClusterSecret.Transcript(nonce, self, theirs, handshake);
         Optional<String> mine = peerContext.secret().answer(proofs, transcript);
+        Optional<Phrase> tooOld = peerContext.refusalOfRelease(handshake);
         if (self.isSameRun(handshake)) {
             end(PeerProblem.ITSELF);
+        } else if (tooOld.isPresent()) {
+            end(new PeerProblem(Kind.OTHER_VERSION, tooOld.get()));
         } else if (mine.isEmpty()) {
             end(new PeerProblem(Kind.WRONG_SECRET, secretProblem(!first.isEmpty())));
         } else {

@@ -69,7 +69,7 @@ public final class PeerConnections implements PeerNetwork, AutoCloseable {
                         settings,
                         new ClusterSecret(settings.secret(), settings.previousSecret()),
                         new PeerMeter(),
-                        () -> this.self);
+                        () -> this.self, new ConcurrentHashMap<>());
         this.self = self;
         this.loops =
                 new MultiThreadIoEventLoopGroup(
@@ -195,6 +195,20 @@ public final class PeerConnections implements PeerNetwork, AutoCloseable {
         listener.closeOtherClusters();
         synchronized (connectors) {
             connectors.values().forEach(connector -> connector.closeIfOtherCluster(self));
+        }
+    }
+
+    /**
+     * Closes the connections with a node of a release before 0.7.0, and refuses all further
+     * handshakes of that process. Its handshake has no release, so only its report can tell.
+     */
+    public void refuseRelease(NodeId node) {
+        PeerListener.AcceptedPeer peer = listener.acceptedPeers.get(node);
+        if (peer != null) {
+            context.tooOld().put(node, peer.handshake());
+            peer.connection().close();
+            Optional.ofNullable(routes.get(node))
+                    .ifPresent(route -> context.refusalOfRelease(peer.handshake()).ifPresent(reason -> loops.execute(() -> route.close(reason))));
         }
     }
 

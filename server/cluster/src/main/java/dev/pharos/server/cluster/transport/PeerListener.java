@@ -166,7 +166,7 @@ final class PeerListener {
                             .with("other", handshake.address())
                             .with("otherCluster", handshake.cluster().orElseThrow());
         } else {
-            return Optional.empty();
+            return context.refusalOfRelease(handshake).flatMap(this::logged);
         }
         return logged(reason);
     }

@@ -25,20 +25,8 @@ import org.junit.jupiter.api.Test;
 final class CommandBatchCodecLaws {
     private static final int CASES = 1_000;
 
-    /** Types of commands that each level has added. A level gets its row when it is released. */
-    private static final List<Set<Integer>> RELEASED =
-            List.of(
-                    Set.of(
-                            1, 2, 3, 4, 5, 6, 7, 8, 10, 11, 33, 34, 35, 36, 37, 38, 39, 40, 41, 42,
-                            43, 44, 45),
-                    Set.of(65, 66, 67, 68, 69, 70, 71, 72, 73, 74),
-                    IntStream.concat(IntStream.rangeClosed(12, 14), IntStream.rangeClosed(75, 108))
-                            .boxed()
-                            .collect(Collectors.toSet()),
-                    Set.of(15, 109, 110, 111, 112, 113, 114, 115, 116, 117),
-                    Set.of(118),
-                    Set.of(119, 120),
-                    Set.of(121, 122, 123));
+    /** The highest type of command that release 0.7.0 can read. */
+    private static final int LAST_RELEASED_TYPE = 123;
 
     private final StringPool strings = new StringPool(); // shared by all entries of a test
 
@@ -93,11 +81,7 @@ final class CommandBatchCodecLaws {
                 random -> {
                     Command<?> command = new RandomCommands(random).any();
                     int level = command.declaration().level().number();
-                    // An audit entry waits for no member, because no member can be that old.
-                    int released =
-                            command instanceof AccessCommand.RecordChange
-                                    ? 1
-                                    : releasedLevel(command);
+int released = releasedLevel(command);
                     assertThat(level).as("level of %s", command.getClass()).isEqualTo(released);
                     assertThat(level)
                             .as("FeatureLevel.CURRENT")
@@ -116,11 +100,7 @@ final class CommandBatchCodecLaws {
             return FeatureLevel.GRAY_CONDITIONS.number();
         }
         int type = Byte.toUnsignedInt(CommandBatchCodec.encode(command)[0]);
-        int own =
-                IntStream.rangeClosed(1, RELEASED.size())
-                        .filter(one -> RELEASED.get(one - 1).contains(type))
-                        .findFirst()
-                        .orElse(RELEASED.size() + 1);
+        int own = (type <= LAST_RELEASED_TYPE ? FeatureLevel.BASE : FeatureLevel.CURRENT).number();
         return command instanceof ConfigCommand.ChangeSet set
                 ? set.steps().stream()
                         .mapToInt(CommandBatchCodecLaws::releasedLevel)

@@ -120,10 +120,8 @@ final class StateSnapshotCodecLaws {
         StateSnapshot image() {
             Map<Subject<?, ?>, Object> views = new HashMap<>();
             subjects.forEach(one -> views.put(one.subject(), one.state().view()));
-            // Up to the accounts, a snapshot derives its level from its views.
-            int recorded = level > FeatureLevel.ACCOUNTS.number() ? level : 0;
             return new StateSnapshot(
-                    configState.snapshot(), namingState.snapshot(), views, recorded);
+                    configState.snapshot(), namingState.snapshot(), views, level);
         }
 
         void restore(StateSnapshot image) {

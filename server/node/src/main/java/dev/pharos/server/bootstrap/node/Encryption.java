@@ -117,7 +117,7 @@ public final class Encryption {
             log.tables().ifPresent(tables -> stores.add(tables.contents()));
             stores.addAll(log.member().contents());
             stores.add(new RequestContents(log.services(), state.of(ReviewState.SUBJECT)));
-            var worker = new EncryptionWorker(service, stores, node.gate());
+            var worker = new EncryptionWorker(service, stores);
             worker.start();
             node.onClose(worker::close);
         }

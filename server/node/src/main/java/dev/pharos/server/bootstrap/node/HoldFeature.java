@@ -102,7 +102,6 @@ record HoldFeature(NodeCore node) {
                                     new PeerStoreBeginning(
                                             cluster.network(),
                                             node.view(),
-                                            cluster.membership()::levelOf,
                                             new Stored(store, file));
                             peers.start(node.runtime());
                             node.onClose(peers::close);

@@ -167,8 +167,7 @@ public final class NodeAssembly implements AutoCloseable {
                 node.state().of(LockState.SUBJECT),
                 new LockService.Cluster(
                         node.log().services(),
-                        () -> ledTerm(node.view().now()),
-                        () -> node.gate().refusal(FeatureLevel.LOCKS)),
+                        () -> ledTerm(node.view().now())),
                 node.componentSettings().leases());
     }
 

@@ -53,7 +53,7 @@ final class Webhooks {
         var networks = AllowedNetworks.parse(node.settings().of(SettingKeys.WEBHOOK_NETWORKS));
         this.sender = new HttpWebhookSender(node.runtime(), networks, TIMEOUT, links());
         this.requests =
-                new RequestEvents(log, node.state().of(ReviewState.SUBJECT)::view, node.gate());
+                new RequestEvents(log, node.state().of(ReviewState.SUBJECT)::view);
         this.startMillis = node.runtime().steadyMillis();
     }
 

@@ -1,5 +1,6 @@
 package dev.pharos.server.bootstrap.services;
 
+import dev.pharos.server.state.StateMachines;
 import dev.pharos.core.hold.HoldState;
 import dev.pharos.server.api.json.ai.JsonLayouts;
 import dev.pharos.server.auth.PasswordHasher;
@@ -34,11 +35,11 @@ public record AccountServices(
     public static AccountServices of(
             NodeRuntime runtime,
             CommandLog log,
-            LevelGate gate,
+            StateMachines state,
             SessionTokens.Settings settings,
             PasswordHasher hasher,
             Duration historyRetention) {
-        AccountLog accountLog = new AccountLog(runtime, log, gate);
+        AccountLog accountLog = new AccountLog(runtime, log, state);
         var missingRights = new MissingRightsLog(runtime::millis);
         var refusals = new RefusalLog(runtime);
         AccessControl access =
@@ -62,9 +63,9 @@ public record AccountServices(
                 new AuditService(
                         historyRetention,
                         accountLog,
-                        gate.state().configs(),
+                        state.configs(),
                         access,
-                        new SettingChanges(gate.state().configs(), JsonLayouts.ALL),
-                        () -> gate.state().of(HoldState.SUBJECT).view()));
+                        new SettingChanges(state.configs(), JsonLayouts.ALL),
+                        () -> state.of(HoldState.SUBJECT).view()));
     }
 }

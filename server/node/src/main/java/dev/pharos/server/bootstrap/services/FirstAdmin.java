@@ -116,7 +116,7 @@ public record FirstAdmin(
                 }
                 isUncertain |= failure.get() instanceof Fault.OutcomeUnknown;
             }
-            if (!areAllPresent() || accounts.awaitsUpgrade()) {
+            if (!areAllPresent()) {
                 return view.now().cluster().isEmpty()
                         ? new Result.LeftToLastStart()
                         : new Result.NotNeeded();

@@ -1,5 +1,6 @@
 package dev.pharos.server.bootstrap.services;
 
+import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.config.ConfigValidator;
 import dev.pharos.core.config.ContentMapping;
 import dev.pharos.core.hold.HoldState;
@@ -86,7 +87,7 @@ public record NodeServices(
                 AccountServices.of(
                         runtime,
                         durable,
-                        gate,
+                        stateMachines,
                         components.auth().tokens(),
                         hasher,
                         components.retention().history());
@@ -126,6 +127,7 @@ public record NodeServices(
                         components.namingMemory(),
                         memory,
                         access);
+        writer.logConditionsIf(() -> gate.refusal(FeatureLevel.SERVICE_CONDITIONS).isEmpty());
         writer.setGuard(
                 (caller, service) -> {
                     if (VersionEndpoints.areIn(service)) {

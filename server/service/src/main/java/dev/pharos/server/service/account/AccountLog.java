@@ -1,5 +1,6 @@
 package dev.pharos.server.service.account;
 
+import dev.pharos.server.state.StateMachines;
 import dev.pharos.core.access.AccessCommand;
 import dev.pharos.core.access.AccessState;
 import dev.pharos.core.access.AccessView;
@@ -35,14 +36,12 @@ public final class AccountLog {
     private final NodeRuntime runtime;
     private final SubjectMachine<?, AccessView> machine;
     private final CommandWriter commands;
-    private final LevelGate gate;
 
-    public AccountLog(NodeRuntime runtime, CommandLog log, LevelGate gate) {
-        this.machine = gate.state().of(AccessState.SUBJECT);
+    public AccountLog(NodeRuntime runtime, CommandLog log, StateMachines state) {
+        this.machine = state.of(AccessState.SUBJECT);
         this.runtime = runtime;
         this.commands =
                 new CommandWriter(log, new AccessControl(machine::view), new DecisionLog("config"));
-        this.gate = gate;
     }
 
     public AccessView view() {
@@ -55,18 +54,6 @@ public final class AccountLog {
 
     void requireCaughtUp() {
         machine.requireCaughtUp();
-    }
-
-    /**
-     * Returns the reason why the cluster cannot store accounts yet, or empty if it can store them.
-     */
-    public Optional<Fault> refusal() {
-        return gate.refusal(FeatureLevel.ACCOUNTS);
-    }
-
-    /** Returns whether the cluster is being upgraded from a release without accounts. */
-    public boolean awaitsUpgrade() {
-        return gate.awaitsUpgrade(FeatureLevel.ACCOUNTS);
     }
 
     CompletionStage<Void> append(Caller caller, AccessCommand command) {

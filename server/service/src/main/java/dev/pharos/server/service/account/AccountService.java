@@ -77,11 +77,6 @@ public final class AccountService {
         return isAwaitingNacosAccounts;
     }
 
-    /** Returns whether accounts are unavailable because a member still runs an earlier release. */
-    public boolean awaitsUpgrade() {
-        return accounts.awaitsUpgrade();
-    }
-
     /** Returns whether the cluster has ever had an administrator. */
     public boolean isClaimed() {
         return accounts.view().isClaimed();
@@ -115,10 +110,6 @@ public final class AccountService {
                             "a user with this name already exists; to create an administrator, run"
                                     + " `pharos user add NAME --admin` on the machine of a node"));
         }
-        Optional<Fault> refusal = accounts.refusal();
-        if (refusal.isPresent()) {
-            return OutcomeStages.refused(refusal.get());
-        }
         String chosen = password.isEmpty() ? randomPassword() : password;
         return appendWithHash(caller, User.FIRST_ADMIN, chosen, CreateFirstAdmin::new)
                 .thenApply(
@@ -148,7 +139,7 @@ public final class AccountService {
      * password of the first administrator.
      */
     public boolean isUnused() {
-        return accounts.refusal().isEmpty() && !logins.hasSigned();
+        return !logins.hasSigned();
     }
 
     public static String randomPassword() {

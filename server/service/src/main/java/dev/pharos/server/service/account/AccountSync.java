@@ -143,7 +143,6 @@ public final class AccountSync {
      * is doing so right now.
      */
     private boolean compare() throws IOException {
-        FaultException.throwIfPresent(accounts.refusal());
         // Catch up with the cluster before locking the tables. Waiting for the cluster while
         // holding the lock could block the restore of a backup.
         if (isFirst) {

@@ -25,7 +25,6 @@ final class Conversion {
     private final ContentStore store;
     private final KeyFile keys;
     private final String key;
-    private final LevelGate gate;
     private final List<Replacement> batch = new ArrayList<>();
     private final SortedSet<ConfigKey> leftOut = new TreeSet<>();
     private long batchBytes;
@@ -36,8 +35,7 @@ final class Conversion {
      *
      * @param key the id of the key to encrypt with, or an empty string to decrypt
      */
-    Conversion(ContentStore store, KeyFile keys, String key, LevelGate gate) {
-        this.gate = gate;
+    Conversion(ContentStore store, KeyFile keys, String key) {
         this.store = store;
         this.keys = keys;
         this.key = key;
@@ -88,8 +86,6 @@ final class Conversion {
     private void flush() {
         if (!batch.isEmpty()) {
             Replacements replacements = new Replacements(batch);
-            // The store of a database writes to its tables without passing the gate of the log.
-            FaultException.throwIfPresent(gate.refusal(replacements.level()));
             try {
                 store.replace(replacements);
                 replaced += batch.size();

@@ -52,12 +52,10 @@ public final class EncryptionWorker implements AutoCloseable {
     private final EncryptionService service;
 
     private final List<ContentStore> stores;
-    private final LevelGate gate;
     private volatile boolean closed;
     private String lastFailure = "";
 
-    public EncryptionWorker(EncryptionService service, List<ContentStore> stores, LevelGate gate) {
-        this.gate = gate;
+    public EncryptionWorker(EncryptionService service, List<ContentStore> stores) {
         this.service = service;
         this.stores = stores;
     }
@@ -157,7 +155,7 @@ public final class EncryptionWorker implements AutoCloseable {
             int replaced = 0;
             Set<ConfigKey> leftOut = new TreeSet<>();
             for (ContentStore store : stores) {
-                Conversion conversion = new Conversion(store, service.keys(), key, gate);
+                Conversion conversion = new Conversion(store, service.keys(), key);
                 replaced += conversion.run();
                 leftOut.addAll(conversion.leftOut());
             }

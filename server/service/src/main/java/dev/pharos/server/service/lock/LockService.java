@@ -70,12 +70,10 @@ public final class LockService implements AutoCloseable {
      * The parts of the cluster that locks need.
      *
      * @param ledTerm returns the current term if this node is the leader, and empty otherwise
-     * @param levelRefusal returns an error if some member does not support locks yet
      */
     public record Cluster(
             CommandLog log,
-            Supplier<OptionalLong> ledTerm,
-            Supplier<Optional<Fault>> levelRefusal) {}
+            Supplier<OptionalLong> ledTerm) {}
 
     /**
      * A lock, together with the client and owner that request it. Nacos clients up to 3.2 send an
@@ -239,10 +237,6 @@ public final class LockService implements AutoCloseable {
      * because the Nacos 3.3 client stops renewing its lease after a single failure.
      */
     private CompletionStage<LockOutcome> append(Claim claim, LockCommand command) {
-        Optional<Fault> refusal = cluster.levelRefusal().get();
-        if (refusal.isPresent()) {
-            return OutcomeStages.refused(refusal.get());
-        }
         // Nacos clients up to 3.2 send no owner. They wait only 3 s, which is one deadline.
         return claim.owner().isEmpty()
                 ? cluster.log().append(command)

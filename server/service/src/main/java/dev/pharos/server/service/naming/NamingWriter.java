@@ -1,5 +1,6 @@
 package dev.pharos.server.service.naming;
 
+import java.util.function.BooleanSupplier;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
@@ -56,6 +57,7 @@ public final class NamingWriter {
     private final PendingRequests requests;
     private final NamingStateMachine stateMachine;
     private volatile BiConsumer<Caller, ServiceName> guard = (_, _) -> {};
+    private volatile BooleanSupplier logsConditions = () -> true;
 
     /**
      * The memory limits for naming.
@@ -203,7 +205,15 @@ public final class NamingWriter {
         return commands.log()
                 .barrier(caller.deadline())
                 .thenCompose(_ -> OutcomeStages.of(stateMachine.check(conditional)))
-                .thenCompose(_ -> admit(caller, command, conditional));
+                .thenCompose(_ -> admit(caller, command, logsConditions.getAsBoolean() ? conditional : command));
+    }
+
+    /**
+     * Sets the test of whether all members can read a condition in the log. Otherwise only this
+     * node compares the versions, which misses a simultaneous write.
+     */
+    public void logConditionsIf(BooleanSupplier test) {
+        logsConditions = test;
     }
 
     /**

@@ -24,16 +24,10 @@ import java.util.function.Supplier;
  * <p>Decisions are read from the history of a request, because its status may change again between
  * two checks. The last handled decision of each request is recorded in {@link Conditions}, so that
  * a new leader continues after that decision.
- *
- * <p>Release 0.3.0 cannot read the events for decisions, so decisions cause no events while a
- * member runs that release. Release 0.3.0 can read everything else that this class writes. An
- * upgrade alone therefore does not prevent a downgrade.
  */
-public record RequestEvents(WebhookLog log, Supplier<ReviewView> reviews, LevelGate gate) {
+public record RequestEvents(WebhookLog log, Supplier<ReviewView> reviews) {
     /**
-     * Approvals and rejections cause events only while this condition is active. A leader with
-     * release 0.3.0 clears the condition, because the condition shares its observer with the
-     * waiting requests. Decisions under that leader therefore cause no events.
+     * Approvals and rejections cause events only while this condition is active.
      */
     private static final String WATCHING = "watching decisions";
 
@@ -66,8 +60,7 @@ public record RequestEvents(WebhookLog log, Supplier<ReviewView> reviews, LevelG
         Conditions conditions = new Conditions(log, "requests");
         Map<String, Supplier<Optional<WebhookEvent>>> present = new LinkedHashMap<>();
         if (log.view().wants(WebhookEvent.Kind.REQUEST)) {
-            if (!gate.awaitsUpgrade(FeatureLevel.DECISION_EVENTS)
-                    && (recordDecisions() || isWatching())) {
+            if (recordDecisions() || isWatching()) {
                 present.put(WATCHING, Optional::empty);
             }
             Set<String> announced = conditions.held();
@@ -90,8 +83,7 @@ public record RequestEvents(WebhookLog log, Supplier<ReviewView> reviews, LevelG
     }
 
     /**
-     * Records the new decisions, and returns whether all of them have been recorded. While the
-     * release of a member is unknown, the log refuses their events, and a later check tries again.
+     * Records the new decisions, and returns whether all of them have been recorded. After a failure, a later check tries again.
      */
     private boolean recordDecisions() {
         Conditions conditions = new Conditions(log, "decisions");

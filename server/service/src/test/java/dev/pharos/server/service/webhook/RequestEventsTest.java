@@ -59,10 +59,7 @@ final class RequestEventsTest {
                                     AccessState.SUBJECT,
                                     ReviewState.SUBJECT,
                                     WebhookState.SUBJECT)));
-    private OptionalInt otherLevel = OptionalInt.of(FeatureLevel.CURRENT.number());
-    private final LevelGate gate =
-            new LevelGate(() -> List.of(new Member("b:8848", otherLevel)), state);
-    private final CommandLog commands = gate.guard(new InMemoryCommandLog(runtime, state));
+    private final CommandLog commands = new InMemoryCommandLog(runtime, state);
     private final WebhookLog log =
             new WebhookLog(runtime, state.of(WebhookState.SUBJECT), commands);
 
@@ -99,63 +96,15 @@ final class RequestEventsTest {
         addWebhook();
         assertThat(check()).isEmpty();
         assertThat(check()).isEmpty();
-        assertThat(state.level()).hasValue(FeatureLevel.REVIEW.number());
 
         append(new ReviewCommand.Reject(1, "s3cret", BOB));
         assertThat(check()).containsExactly("REQUEST_REJECTED 1/2 bob");
     }
 
-    @Test
-    void sendsOnlyTheOldEventsWhileAMemberRunsTheLastRelease() {
-        otherLevel = OptionalInt.of(FeatureLevel.REVIEW.number());
-        addWebhook();
-        create();
-        assertThat(check()).containsExactly("REQUEST_WAITING 1/1 ann");
-        approve(1, 1);
-        create();
-        assertThat(check()).containsExactly("REQUEST_WAITING 2/1 ann");
-
-        otherLevel = OptionalInt.of(FeatureLevel.CURRENT.number());
-        assertThat(check()).isEmpty();
-        assertThat(check()).isEmpty();
-        assertThat(state.level()).as("the upgrade alone").hasValue(FeatureLevel.REVIEW.number());
-
-        approve(2, 1);
-        assertThat(check()).containsExactly("REQUEST_APPROVED 2/1 bob");
-        assertThat(state.level()).hasValue(FeatureLevel.DECISION_EVENTS.number());
-    }
-
-    @Test
-    void delaysADecisionWhileTheReleaseOfAMemberIsUnknown() {
-        addWebhook();
-        create();
-        assertThat(check()).hasSize(1);
-        otherLevel = OptionalInt.empty();
-        approve(1, 1);
-        create();
-        assertThat(check()).containsExactly("REQUEST_WAITING 2/1 ann");
-
-        otherLevel = OptionalInt.of(FeatureLevel.CURRENT.number());
-        assertThat(check()).containsExactly("REQUEST_APPROVED 1/1 bob");
-    }
-
-    @Test
-    void skipsTheDecisionsOfTheTimeAfterADowngrade() {
-        addWebhook();
-        create();
-        assertThat(check()).hasSize(1);
-        approve(1, 1);
-        // Release 0.3.0 ends all conditions of this observer, except for waiting requests.
-        new Conditions(log, "requests").update(Map.of());
-
-        assertThat(check()).isEmpty();
-        assertThat(check()).isEmpty();
-    }
-
     /** Runs one check, and returns the events that it has queued. */
     private List<String> check() {
         long before = log.view().lastNumber();
-        new RequestEvents(log, state.of(ReviewState.SUBJECT)::view, gate).check();
+        new RequestEvents(log, state.of(ReviewState.SUBJECT)::view).check();
         assertThat(log.view().waiting("w").toString()).doesNotContain("s3cret");
         return log.view().waiting("w").stream()
                 .filter(one -> one.number() > before)

@@ -1,8 +1,7 @@
 package dev.pharos.server.spi.log;
 
-import static dev.pharos.core.command.FeatureLevel.ACCOUNTS;
-import static dev.pharos.core.command.FeatureLevel.FIRST;
 
+import static dev.pharos.core.command.FeatureLevel.BASE;
 import dev.pharos.core.access.AccessState;
 import dev.pharos.core.access.AccessView;
 import dev.pharos.core.command.FeatureLevel;
@@ -37,16 +36,12 @@ public interface Snapshottable {
         public StateSnapshot {
             views = new HashMap<>(views);
             views.entrySet().removeIf(one -> one.getValue().equals(one.getKey().empty()));
-            // Snapshots of feature level 1 or 2 do not store their level, because those old
-            // releases could not read such a field. Infer the level instead: a snapshot with
-            // accounts has at least level 2.
-            FeatureLevel needed = views.containsKey(AccessState.SUBJECT) ? ACCOUNTS : FIRST;
-            level = Math.max(level, needed.number());
+            level = Math.max(level, BASE.number());
         }
 
         public StateSnapshot(
                 ConfigState.Snapshot configs, NamingState.Snapshot services, AccessView access) {
-            this(configs, services, Map.of(AccessState.SUBJECT, access), FIRST.number());
+            this(configs, services, Map.of(AccessState.SUBJECT, access), BASE.number());
         }
 
         // the map holds a view of type V for each key of type Subject<?, V>

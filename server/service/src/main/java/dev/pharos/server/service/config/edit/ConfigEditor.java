@@ -232,16 +232,8 @@ public record ConfigEditor(NodeRuntime runtime, ConfigLog log, EditRules rules, 
         }
     }
 
-    private static boolean needsMetadata(ConfigEdit edit) {
-        return edit instanceof Patch
-                || edit.expected().flatMap(Expected::metadataDigest).isPresent();
-    }
-
     private List<Resolved> resolve(List<ConfigEdit> edits) {
-        boolean needsMetadata = edits.stream().anyMatch(ConfigEditor::needsMetadata);
-        boolean checksMetadata =
-                needsMetadata && gate.refusal(FeatureLevel.METADATA_CONDITIONS).isEmpty();
-        return edits.stream().flatMap(edit -> rules.resolve(edit, checksMetadata)).toList();
+        return edits.stream().flatMap(rules::resolve).toList();
     }
 
     private CompletionStage<Void> append(
@@ -249,31 +241,15 @@ public record ConfigEditor(NodeRuntime runtime, ConfigLog log, EditRules rules, 
         if (publication != 0 || needsChangeSet(edits)) {
             return log.append(caller, changeSet(author, edits, publication));
         }
-        CompletionStage<Void> done = CompletableFuture.completedStage(null);
-        for (Resolved edit : edits) {
-            Optional<Step> step = step(edit, edit.expected(), author, now());
-            if (step.isPresent()) {
-                done = done.thenCompose(_ -> log.append(caller, step.get()));
-            }
-        }
-        return done;
+        Resolved only = edits.getFirst();
+        return step(only, only.expected(), author, now())
+                .map(step -> log.append(caller, step))
+                .orElseGet(() -> CompletableFuture.completedStage(null));
     }
 
-    /**
-     * Returns whether to write the edits as one atomic {@link ChangeSet}. Older Pharos releases do
-     * not support change sets.
-     *
-     * <p>Several edits use a change set if all cluster members are known to support it. Otherwise
-     * they are written one by one.
-     *
-     * <p>A compare-and-set removal works only in a change set. So it uses a change set even if the
-     * release of a member is unknown, but not if a member is known to be too old.
-     */
-    private boolean needsChangeSet(List<Resolved> edits) {
-        if (edits.getFirst() instanceof Remove remove && remove.expected().isPresent()) {
-            return !gate.awaitsUpgrade(FeatureLevel.REVIEW);
-        }
-        return edits.size() > 1 && gate.refusal(FeatureLevel.REVIEW).isEmpty();
+    /** Several edits must be atomic, and a compare-and-set removal works only in a change set. */
+    private static boolean needsChangeSet(List<Resolved> edits) {
+        return edits.size() > 1 || (edits.getFirst() instanceof Remove remove && remove.expected().isPresent());
     }
 
     private ChangeSet changeSet(Author author, List<Resolved> edits, long publication) {
@@ -282,8 +258,7 @@ public record ConfigEditor(NodeRuntime runtime, ConfigLog log, EditRules rules, 
         // All steps get one time, so that a rollback to any time never splits the set.
         long now = now();
         for (Resolved edit : edits) {
-            // A condition that checks only the md5 goes into the change set's map "md5s", not into
-            // the step. Pharos 0.3.0 would ignore it in a step.
+            // A condition that checks only the md5 goes into the change set's map "md5s".
             Optional<Expected> own =
                     edit.expected().filter(expected -> expected.metadataDigest().isPresent());
             if (own.isEmpty()) {

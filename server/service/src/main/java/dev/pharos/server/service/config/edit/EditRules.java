@@ -175,14 +175,11 @@ public record EditRules(
      * Splits an edit into simple edits, each of which corresponds to one command. When a
      * configuration is removed, a separate {@link StopGray} is added for each of its gray releases.
      * Throws a {@code TooLarge} fault for a new content that clients could not read.
-     *
-     * @param checksMetadata whether all cluster members support compare-and-set conditions on
-     *     metadata
      */
-    Stream<Resolved> resolve(ConfigEdit edit, boolean checksMetadata) {
+    Stream<Resolved> resolve(ConfigEdit edit) {
         return switch (edit) {
-            case Replace replace -> Stream.of(resolve(replace, checksMetadata));
-            case Patch patch -> Stream.of(resolve(applyToStored(patch), checksMetadata));
+            case Replace replace -> Stream.of(resolve(replace));
+            case Patch patch -> Stream.of(resolve(applyToStored(patch)));
             case Remove remove when !remove.keepsGrays() ->
                     Stream.concat(
                             Stream.of(new Remove(remove.key(), remove.expected(), true)),
@@ -193,7 +190,7 @@ public record EditRules(
         };
     }
 
-    private Replace resolve(Replace edit, boolean checksMetadata) {
+    private Replace resolve(Replace edit) {
         String type =
                 // A gray release without a content type gets the type of the main version, as in
                 // Nacos.
@@ -206,23 +203,13 @@ public record EditRules(
                 validator
                         .message(text, edit.encryptedKey())
                         .filter(_ -> edit.gray().isPresent() || !isStored(edit.key(), text)));
-        Optional<Expected> expected =
-                edit.expected()
-                        .flatMap(one -> checksMetadata ? Optional.of(one) : withoutMetadata(one));
         return new Replace(
                 edit.key(),
                 text,
                 type,
                 edit.encryptedKey(),
                 edit.metadata(),
-                edit.gray(),
-                expected);
-    }
-
-    private static Optional<Expected> withoutMetadata(Expected expected) {
-        return expected.metadataDigest().isPresent() && expected.md5().equals(Expected.ANY_CONTENT)
-                ? Optional.empty()
-                : Optional.of(new Expected(expected.md5(), expected.always()));
+                edit.gray(), edit.expected());
     }
 
     /**
