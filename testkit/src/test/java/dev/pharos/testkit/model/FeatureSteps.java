@@ -18,7 +18,6 @@ import java.util.stream.Stream;
 record FeatureSteps(Api api, Model model, Choices choose) {
     static final String PROMPT = "问候 {{name}}\n\"now\"";
 
-    private static final String SEEN_CONFIG = "/v3/console/ops/config";
     private static final String CONFIG = "/v3/admin/cs/config";
     private static final String AGENTS = "/v3/admin/ai/a2a";
     private static final String PROD = ReviewSteps.PROD;
@@ -78,26 +77,19 @@ record FeatureSteps(Api api, Model model, Choices choose) {
                 key,
                 new Version(old.content(), old.type(), old.app(), value, value, "", Caller.SERVER));
         if (!old.desc().equals(value)) {
-            describe(key, "outdated", seen).expect(false);
+            publishIfUnchanged(key, seen).expect(false);
         }
-        describe(key, "current", digest(key)).expect(true);
-        model.replace(
-                key,
-                new Version(
-                        old.content(), old.type(), old.app(), value, "current", "", Caller.SERVER));
+        publishIfUnchanged(key, digest(key)).expect(true);
+        model.publish(key, new Version("a: 1", "yaml", "", "", "", "", Caller.SERVER));
         return "set description and tags of " + key + " at the same time";
     }
 
     private String digest(ConfigName key) {
-        return api.get(SEEN_CONFIG).of(key).send().data().text("digest").orElseThrow();
+        return api.get("/v3/admin/ops/config").of(key).send().data().text("digest").orElseThrow();
     }
 
-    private Api.Answer describe(ConfigName key, String desc, String expectedDigest) {
-        return api.request("PATCH", SEEN_CONFIG)
-                .of(key)
-                .with("desc", desc)
-                .with("expectedDigest", expectedDigest)
-                .send();
+    private Api.Answer publishIfUnchanged(ConfigName key, String digest) {
+        return api.request("POST", CONFIG).of(key).with("content", "a: 1").with("type", "yaml").with("expectedDigest", digest).send();
     }
 
     /** Returns the metadata of the version that was replaced last. */
