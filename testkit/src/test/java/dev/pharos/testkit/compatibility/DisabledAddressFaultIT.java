@@ -5,14 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.testkit.cluster.Cli;
-import dev.pharos.testkit.cluster.NodeCluster;
 import dev.pharos.testkit.cluster.NodeProcess;
 import dev.pharos.testkit.remedy.PrintedRemedy;
 import dev.pharos.testkit.remedy.RunsRemedy;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests which disabled addresses expire early, across restarts and upgrades. */

@@ -1,15 +1,12 @@
 package dev.pharos.testkit.compatibility;
 
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.server.folder.DataFolder;
-import dev.pharos.server.service.encryption.KeyFile;
 import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.Curl;
 import dev.pharos.testkit.cluster.NodeCluster;
 import dev.pharos.testkit.cluster.NodeProcess;
-import dev.pharos.testkit.cluster.OperatorLogin;
 import dev.pharos.testkit.cluster.ServerBuild;
 import dev.pharos.testkit.database.MariaDb;
 import dev.pharos.testkit.database.NacosDatabase;
@@ -23,8 +20,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a cluster of an earlier release is upgraded node by node while it serves clients. */
 @Tag("all")
@@ -33,7 +29,8 @@ final class RollingUpgradeFaultIT {
 
     @Test
     void refusesTheNodesOfAnOlderRelease() throws Exception {
-        try (NodeCluster cluster = NodeCluster.startFrom(EarlierRelease.SIXTH.build(), NODES.resolve("older"), 3)) {
+        try (NodeCluster cluster =
+                NodeCluster.startFrom(EarlierRelease.SIXTH.build(), NODES.resolve("older"), 3)) {
             assertNodesWorkTogether(cluster, 0);
             NodeProcess early = cluster.nodes().getFirst();
             NodeProcess old = cluster.nodes().getLast();
@@ -41,7 +38,10 @@ final class RollingUpgradeFaultIT {
             early.restartWith(ServerBuild.current());
             for (NodeProcess node : List.of(early, old)) {
                 Awaitility.await("the advice")
-                        .untilAsserted(() -> assertThat(run(node, "doctor")).contains("upgrade all nodes to 0.7.0 first"));
+                        .untilAsserted(
+                                () ->
+                                        assertThat(run(node, "doctor"))
+                                                .contains("upgrade all nodes to 0.7.0 first"));
             }
             old.curl().publishUntilAccepted("g", "meanwhile", "1");
 
@@ -53,7 +53,8 @@ final class RollingUpgradeFaultIT {
 
     @Test
     void upgradesNodeByNode() throws Exception {
-        try (NodeCluster cluster = NodeCluster.startFrom(EarlierRelease.LAST.build(), NODES.resolve("up"), 3)) {
+        try (NodeCluster cluster =
+                NodeCluster.startFrom(EarlierRelease.LAST.build(), NODES.resolve("up"), 3)) {
             int written = 0;
             assertNodesWorkTogether(cluster, written++);
             for (NodeProcess node : cluster.nodes()) {
@@ -74,8 +75,7 @@ final class RollingUpgradeFaultIT {
     /** Until the last node is upgraded, nothing is written that the former release cannot read. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void goesBackWhileAnEarlierNodeIsLeft(boolean hasDatabase)
-            throws Exception {
+    void goesBackWhileAnEarlierNodeIsLeft(boolean hasDatabase) throws Exception {
         ServerBuild last = EarlierRelease.LAST.build();
         Path folder = NODES.resolve("back");
         try (MariaDb server = MariaDb.start(NODES.resolve("database"))) {
@@ -87,6 +87,53 @@ final class RollingUpgradeFaultIT {
                             3,
                             hasDatabase ? NacosDatabase.clusterFlags(server) : new String[0]));
         }
+    }
+
+    /**
+     * The database fails while the second node is upgraded, and comes back while that node starts.
+     */
+    @Test
+    void survivesADatabaseOutageDuringTheUpgrade() throws Exception {
+        try (MariaDb server = MariaDb.start(NODES.resolve("failing-database"))) {
+            NacosDatabase.create(server);
+            try (NodeCluster cluster =
+                    NodeCluster.startFrom(
+                            EarlierRelease.LAST.build(),
+                            NODES.resolve("outage"),
+                            3,
+                            NacosDatabase.clusterFlags(server))) {
+                assertNodesWorkTogether(cluster, 0);
+                upgrade(cluster, cluster.nodes().getFirst());
+                NodeProcess second = cluster.nodes().get(1);
+                second.stop();
+                server.kill();
+                int before = second.output().length();
+                var starting =
+                        CompletableFuture.runAsync(
+                                () -> second.restartWith(ServerBuild.current()),
+                                Thread::startVirtualThread);
+                Awaitility.await("the node names the outage")
+                        .until(
+                                () -> second.output().substring(before),
+                                seen -> seen.contains("unreachable"));
+                server.restart();
+                starting.join();
+                assertNodesWorkTogether(cluster, 1);
+                upgrade(cluster, cluster.nodes().getLast());
+                assertNodesWorkTogether(cluster, 2);
+            }
+        }
+    }
+
+    static void upgrade(NodeCluster cluster, NodeProcess node) {
+        node.stop();
+        node.restartWith(ServerBuild.current());
+        cluster.awaitLeader();
+        Awaitility.await("all nodes are up")
+                .untilAsserted(
+                        () ->
+                                assertThat(run(node, "status").split(" UP ", -1))
+                                        .hasSizeGreaterThan(cluster.nodes().size()));
     }
 
     private static String run(NodeProcess node, String... words) {
@@ -111,8 +158,8 @@ final class RollingUpgradeFaultIT {
                     node.restartWith(build);
                     assertNodesWorkTogether(cluster, written++);
                     if (!build.equals(last)) {
-assertConditionsHold(node, "service-" + written);
-}
+                        assertConditionsHold(node, "service-" + written);
+                    }
                 }
             }
         }
@@ -134,7 +181,18 @@ assertConditionsHold(node, "service-" + written);
     private static void assertConditionsHold(NodeProcess node, String service) {
         String token = DataFolder.operatorToken(node.folder().resolve("data")).orElseThrow();
         String path = "/v3/console/ops/instance";
-        String[] form = {"accessToken", token, "serviceName", service, "ip", "127.0.0.1", "port", "1", "expectedDigest", "none"};
+        String[] form = {
+            "accessToken",
+            token,
+            "serviceName",
+            service,
+            "ip",
+            "127.0.0.1",
+            "port",
+            "1",
+            "expectedDigest",
+            "none"
+        };
         assertThat(node.curl().send("POST", path, form).statusCode()).isEqualTo(200);
         assertThat(node.curl().send("POST", path, form).statusCode()).isEqualTo(409);
     }

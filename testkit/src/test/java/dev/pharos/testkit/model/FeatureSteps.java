@@ -89,7 +89,12 @@ record FeatureSteps(Api api, Model model, Choices choose) {
     }
 
     private Api.Answer publishIfUnchanged(ConfigName key, String digest) {
-        return api.request("POST", CONFIG).of(key).with("content", "a: 1").with("type", "yaml").with("expectedDigest", digest).send();
+        return api.request("POST", CONFIG)
+                .of(key)
+                .with("content", "a: 1")
+                .with("type", "yaml")
+                .with("expectedDigest", digest)
+                .send();
     }
 
     /** Returns the metadata of the version that was replaced last. */

@@ -233,7 +233,7 @@ final class CliMainTest {
                                     "pharos: "
                                             + latin
                                             + " is not valid UTF-8 text (name its encoding with an"
- + " option such as --encoding GBK)\n"));
+                                            + " option such as --encoding GBK)\n"));
         }
         assertThat(runAtServer("config", "get", "latin").status()).isEqualTo(1);
         assertThat(runAtServer("config", "put", "latin", latin + "x").err())
@@ -246,7 +246,10 @@ final class CliMainTest {
         for (String encoding : List.of("GBK", "UTF-16LE", "UTF-16BE", "Big5", "Shift_JIS")) {
             byte[] bytes = text.getBytes(Charset.forName(encoding));
             String file = Files.write(folder.resolve(encoding), bytes).toString();
-            assertThat(runAtServer("config", "put", encoding, file, "--encoding", encoding).status()).isZero();
+            assertThat(
+                            runAtServer("config", "put", encoding, file, "--encoding", encoding)
+                                    .status())
+                    .isZero();
             assertThat(runAtServer("config", "get", encoding).out()).isEqualTo(text);
         }
         assertThat(runAtServer("config", "put", "converted", file("x"), "--encoding", "GKB").err())

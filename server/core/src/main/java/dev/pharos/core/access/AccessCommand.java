@@ -1,7 +1,7 @@
 package dev.pharos.core.access;
 
-
 import static dev.pharos.core.command.FeatureLevel.BASE;
+
 import dev.pharos.core.command.Command;
 import dev.pharos.core.command.Declaration;
 import dev.pharos.core.command.Declaration.Audit;
@@ -53,7 +53,12 @@ public sealed interface AccessCommand extends Command<Outcome> {
                     RevokeRole _,
                     GrantPermission _,
                     RevokePermission _,
-                    SetSigningKey _, RecordChange _, CreateToken _, RevokeToken _, RecordTokenUses _ -> BASE;
+                    SetSigningKey _,
+                    RecordChange _,
+                    CreateToken _,
+                    RevokeToken _,
+                    RecordTokenUses _ ->
+                    BASE;
             case LogOut _ -> FeatureLevel.LOGOUTS;
             case Coded(AccessCommand command) -> command.level();
         };
@@ -197,8 +202,7 @@ public sealed interface AccessCommand extends Command<Outcome> {
      *
      * @param change the code of a {@link Phrase}, or an English text
      */
-    record RecordChange(String change, Author author, long atMillis) implements AccessCommand {
-    }
+    record RecordChange(String change, Author author, long atMillis) implements AccessCommand {}
 
     /**
      * Applies another command, and stores its audit entry as a code. A command without this wrapper

@@ -1,7 +1,7 @@
 package dev.pharos.core.config;
 
-
 import static dev.pharos.core.command.FeatureLevel.BASE;
+
 import dev.pharos.core.command.Command;
 import dev.pharos.core.command.Declaration;
 import dev.pharos.core.command.Declaration.Audit;
@@ -98,11 +98,8 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
                             Audit.HISTORY,
                             () -> "change configs=" + ConfigKey.brief(set.keys()));
             case CancelPublication(long number, _) ->
-                    ofUpkeep(new Phrase("change requests"),
-                            "cancel-publication number=" + number);
-            case ReplaceContents replace ->
-                    ofUpkeep(new Phrase("encryption"),
-                            "replace-contents");
+                    ofUpkeep(new Phrase("change requests"), "cancel-publication number=" + number);
+            case ReplaceContents replace -> ofUpkeep(new Phrase("encryption"), "replace-contents");
             case PurgeHistory _ -> ofUpkeep(new Phrase("the history"), "purge-history");
             case TrimHistory _ -> ofUpkeep(new Phrase("the history"), "trim-history");
             case LimitCapacity limit ->

@@ -1,6 +1,5 @@
 package dev.pharos.core.config;
 
-import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.memory.MemorySize;
 import dev.pharos.core.model.ConfigKey;
 import java.util.List;

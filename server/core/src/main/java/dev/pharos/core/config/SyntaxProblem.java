@@ -1,7 +1,6 @@
 package dev.pharos.core.config;
 
 import dev.pharos.core.model.ConfigKey;
-import dev.pharos.core.model.ForeignText;
 import dev.pharos.core.model.Phrase;
 
 /**

@@ -1,16 +1,16 @@
 package dev.pharos.core.config;
 
 import dev.pharos.core.model.ForeignText;
-import java.util.stream.Collectors;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import java.util.Arrays;
 import dev.pharos.core.model.Phrase;
+import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
- * Pharos' own reasons for syntax errors. A change request stores only the English
- * reason, so the translation is found by comparing that reason with these templates.
+ * Pharos' own reasons for syntax errors. A change request stores only the English reason, so the
+ * translation is found by comparing that reason with these templates.
  */
 final class SyntaxReasons {
     private static final List<Phrase> ALL =

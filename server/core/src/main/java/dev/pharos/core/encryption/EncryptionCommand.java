@@ -26,10 +26,7 @@ public sealed interface EncryptionCommand extends Command<Outcome> {
                                     ? new Phrase("stop-encryption")
                                     : new Phrase("start-encryption key={key}").with("key", key));
             case Report _ -> declare(Audit.LOG_FILE, "report-keys");
-            case Advance _ ->
-                    declare(
-                            Audit.LOG_FILE,
-                            "advance-encryption");
+            case Advance _ -> declare(Audit.LOG_FILE, "advance-encryption");
         };
     }
 
@@ -55,10 +52,10 @@ public sealed interface EncryptionCommand extends Command<Outcome> {
      * problem in the current phase.
      */
     record Advance(long round, EncryptionView.Phase phase, String trouble)
-            implements EncryptionCommand {
-    }
+            implements EncryptionCommand {}
 
     private static Declaration declare(Audit audit, Object line) {
-        return new Declaration(FeatureLevel.BASE, new Right.Admin(new Phrase("encryption")), audit, () -> line);
+        return new Declaration(
+                FeatureLevel.BASE, new Right.Admin(new Phrase("encryption")), audit, () -> line);
     }
 }

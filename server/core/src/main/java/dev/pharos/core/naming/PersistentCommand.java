@@ -1,8 +1,8 @@
 package dev.pharos.core.naming;
 
-import static dev.pharos.core.command.FeatureLevel.BASE;
 import static dev.pharos.core.command.Declaration.Audit.LOG_FILE;
 import static dev.pharos.core.command.Declaration.Audit.TRAIL;
+import static dev.pharos.core.command.FeatureLevel.BASE;
 import static dev.pharos.core.naming.Instance.Address.listed;
 
 import dev.pharos.core.command.Command;

@@ -1,11 +1,10 @@
 package dev.pharos.core.review;
 
-
 import static dev.pharos.core.command.FeatureLevel.BASE;
+
 import dev.pharos.core.command.Command;
 import dev.pharos.core.command.Declaration;
 import dev.pharos.core.command.Declaration.Audit;
-import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.command.Outcome;
 import dev.pharos.core.command.Right;
 import dev.pharos.core.config.Configuration.AuditStamp;
@@ -15,7 +14,6 @@ import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.review.ChangeRequest.Proposal;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * A command that modifies a change request, or the protection or syntax check of a namespace.
@@ -37,12 +35,17 @@ public sealed interface ReviewCommand extends Command<Outcome> {
             case Approve _, Reject _, Withdraw _, RecordRelease _ -> ofRequest(Audit.TRAIL);
             case Comment _, BeginPublication _, EndPublication _ -> ofRequest(Audit.LOG_FILE);
             case ReplaceContents _ ->
- new Declaration(BASE,
+                    new Declaration(
+                            BASE,
                             new Right.Admin(new Phrase("encryption")),
                             Audit.LOG_FILE,
                             this::line);
             case Protect _, Unprotect _, SetSyntaxCheck _ ->
-                    new Declaration(BASE, new Right.Admin(new Phrase("namespaces")), Audit.TRAIL, this::line);
+                    new Declaration(
+                            BASE,
+                            new Right.Admin(new Phrase("namespaces")),
+                            Audit.TRAIL,
+                            this::line);
         };
     }
 
@@ -185,8 +188,7 @@ public sealed interface ReviewCommand extends Command<Outcome> {
      * @param failure the reason why nothing was published, or empty if the attempt succeeded
      */
     record EndPublication(long number, Optional<String> failure, AuditStamp by)
-            implements ReviewCommand {
-    }
+            implements ReviewCommand {}
 
     /** Replaces the contents in requests with their encrypted or decrypted form. */
     record ReplaceContents(Replacements replacements, AuditStamp by) implements ReviewCommand {}

@@ -7,7 +7,6 @@ import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.command.Outcome;
 import dev.pharos.core.command.Right;
 import dev.pharos.core.model.Phrase;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -32,9 +31,7 @@ public sealed interface WebhookCommand extends Command<Outcome> {
                             Audit.LOG_FILE,
                             () -> "observe-conditions count=" + observe.transitions().size());
             case RecordAttempt attempt ->
-                    declared(
-                            Audit.LOG_FILE,
-                            () -> "record-delivery webhook=" + attempt.name());
+                    declared(Audit.LOG_FILE, () -> "record-delivery webhook=" + attempt.name());
         };
     }
 
@@ -97,10 +94,10 @@ public sealed interface WebhookCommand extends Command<Outcome> {
      *     events
      */
     record RecordAttempt(String name, long upTo, Optional<String> failure, long atMillis)
-            implements WebhookCommand {
-    }
+            implements WebhookCommand {}
 
     private static Declaration declared(Audit audit, Supplier<?> line) {
-        return new Declaration(FeatureLevel.BASE, new Right.Admin(new Phrase("webhooks")), audit, line);
+        return new Declaration(
+                FeatureLevel.BASE, new Right.Admin(new Phrase("webhooks")), audit, line);
     }
 }

@@ -1,6 +1,5 @@
 package dev.pharos.core.webhook;
 
-import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.model.Namespace;
 import java.util.Collections;
 import java.util.Map;

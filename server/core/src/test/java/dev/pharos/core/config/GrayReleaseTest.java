@@ -2,12 +2,8 @@ package dev.pharos.core.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pharos.core.command.FeatureLevel;
-import dev.pharos.core.model.ConfigKey;
-import dev.pharos.core.model.Namespace;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -32,4 +28,11 @@ final class GrayReleaseTest {
             GrayRelease.AddressRule rule = new GrayRelease.AddressRule(percent + "%");
             Set<ConfigReader> now =
                     readers.stream().filter(rule::matches).collect(Collectors.toSet());
+
+            assertThat(now.containsAll(before)).isTrue();
+            assertThat(now.size()).isBetween(20 * percent - 60, 20 * percent + 60);
+            before = now;
+        }
+        assertThat(before).hasSameSizeAs(readers);
+    }
 }

@@ -121,7 +121,8 @@ public final class PropertiesFile {
                                     + " the file, so check that it is complete"));
         }
         if (text.indexOf('\uFFFD') >= 0) {
-            throw wrong(line, name, new Phrase("bytes that are not UTF-8 (save the file as UTF-8)"));
+            throw wrong(
+                    line, name, new Phrase("bytes that are not UTF-8 (save the file as UTF-8)"));
         }
         if (text.indexOf('\\') < 0) {
             add(line, name, value);

@@ -42,7 +42,8 @@ final class PropertiesFileTest {
     void refusesAValueThatIsNotUtf8() throws IOException {
         Path file = write("db.password=密码".getBytes(Charset.forName("GBK")));
 
-        assertThatThrownBy(() -> PropertiesFile.read(file)).hasMessageContainingAll("db.password", "save the file as UTF-8");
+        assertThatThrownBy(() -> PropertiesFile.read(file))
+                .hasMessageContainingAll("db.password", "save the file as UTF-8");
     }
 
     @ParameterizedTest

@@ -51,9 +51,7 @@ public final class PendingRequests {
     public CompletionStage<Void> during(
             Caller caller, PersistentCommand command, Supplier<CompletionStage<Void>> appending) {
         return during(
-                command,
-                new Request(new EventReason.Requested(caller, ""), List.of()),
-                appending);
+                command, new Request(new EventReason.Requested(caller, ""), List.of()), appending);
     }
 
     /**

@@ -1,6 +1,5 @@
 package dev.pharos.server.state;
 
-import dev.pharos.core.sync.SyncCommand;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.core.access.AccessCommand;
@@ -8,6 +7,7 @@ import dev.pharos.core.access.AccessState;
 import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.config.Author;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.core.sync.SyncCommand;
 import dev.pharos.server.fixtures.DelayedBarrierLog;
 import dev.pharos.server.fixtures.InMemoryCommandLog;
 import dev.pharos.server.fixtures.InMemoryHistoryStore;
@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 final class LevelGateTest {
@@ -42,8 +41,7 @@ final class LevelGateTest {
         CompletableFuture<Void> caughtUp = new CompletableFuture<>();
         CommandLog log =
                 new DelayedBarrierLog(new InMemoryCommandLog(runtime, state), () -> caughtUp);
-        var command =
-                new SyncCommand(List.of());
+        var command = new SyncCommand(List.of());
 
         var appended =
                 new LevelGate(() -> members, state)

@@ -1,6 +1,5 @@
 package dev.pharos.server.storage;
 
-import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.cluster.PeerNetwork;

@@ -24,9 +24,7 @@ import java.util.stream.Stream;
  * @param byNode returns the current findings of each node that shares them, including this node
  * @param isCluster whether there can be other nodes, so that findings must name their nodes
  */
-public record ClusterDiagnosis(
-        Supplier<Map<NodeAddress, List<Finding>>> byNode,
-        boolean isCluster)
+public record ClusterDiagnosis(Supplier<Map<NodeAddress, List<Finding>>> byNode, boolean isCluster)
         implements Diagnosis {
     private static final Phrase AT_NODES = new Phrase("on {nodes}: ");
     private static final Comparator<Entry> MOST_HARMFUL_FIRST =
@@ -38,8 +36,7 @@ public record ClusterDiagnosis(
 
     /** Returns the diagnosis of findings that come from a single node or command. */
     public static ClusterDiagnosis of(Supplier<List<Finding>> findings) {
-        return new ClusterDiagnosis(
-                () -> Map.of(new NodeAddress("", 0), findings.get()), false);
+        return new ClusterDiagnosis(() -> Map.of(new NodeAddress("", 0), findings.get()), false);
     }
 
     @Override

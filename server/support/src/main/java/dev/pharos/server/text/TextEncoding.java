@@ -26,7 +26,8 @@ public final class TextEncoding {
     }
 
     private static boolean startsWith(byte[] bytes, byte[] start) {
-        return Arrays.equals(bytes, 0, Math.min(bytes.length, start.length), start, 0, start.length);
+        return Arrays.equals(
+                bytes, 0, Math.min(bytes.length, start.length), start, 0, start.length);
     }
 
     /** Returns empty if the bytes are invalid in this encoding. A byte-order mark stays. */

@@ -68,9 +68,12 @@ final class SyntaxCheckTest {
 
     @Test
     void translatesItsOwnReasonsAndQuotesTheReasonsOfAParser() {
-        assertThat(reasonInChinese("yaml", "port: 1\nport: 2")).contains("port").doesNotContain("twice");
+        assertThat(reasonInChinese("yaml", "port: 1\nport: 2"))
+                .contains("port")
+                .doesNotContain("twice");
         assertThat(reasonInChinese("properties", "a=\\user")).doesNotContain("原始错误信息");
-        assertThat(reasonInChinese("xml", "x")).isEqualTo("原始错误信息：“Content is not allowed in prolog.”");
+        assertThat(reasonInChinese("xml", "x"))
+                .isEqualTo("原始错误信息：“Content is not allowed in prolog.”");
     }
 
     private static String reasonInChinese(String type, String text) {

@@ -1,6 +1,5 @@
 package dev.pharos.server.text;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -23,7 +22,9 @@ final class TextLinesTest {
 
     @Test
     void aCommentInAnotherEncodingLeavesTheOtherLinesAlone() {
-        assertThat(TextLines.of(TEXT.getBytes(GBK)).lines()).element(1).isEqualTo("server.port=28850");
+        assertThat(TextLines.of(TEXT.getBytes(GBK)).lines())
+                .element(1)
+                .isEqualTo("server.port=28850");
     }
 
     @Test

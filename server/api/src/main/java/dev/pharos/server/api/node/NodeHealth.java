@@ -4,7 +4,6 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.response.FindingJson;
-import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.finding.Diagnosis;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -113,7 +112,9 @@ public record NodeHealth(
         List<Diagnosis.Entry> found = findings.get();
         if (!found.isEmpty()) {
             Consumer<JsonWriter> details =
-                    json -> json.objects("findings", found, FindingJson::write).text("node", address.get());
+                    json ->
+                            json.objects("findings", found, FindingJson::write)
+                                    .text("node", address.get());
             parts.put("findings", part -> part.text("status", UP).object("details", details));
         }
         return JsonWriter.object(

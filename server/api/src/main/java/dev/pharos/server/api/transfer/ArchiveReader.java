@@ -39,7 +39,6 @@ final class ArchiveReader {
     /** An unpacked archive may use at most 1/n of the heap. */
     private static final int HEAP_SHARE = 6;
 
-
     private static final int BYTES_MIN = 16 << 20;
     private static final int BYTES_MAX = 1 << 30;
 
@@ -321,8 +320,7 @@ final class ArchiveReader {
     }
 
     private static PhrasedException noText() {
-        return new PhrasedException(
-                new Phrase("it is not valid UTF-8 text; save it as UTF-8"));
+        return new PhrasedException(new Phrase("it is not valid UTF-8 text; save it as UTF-8"));
     }
 
     private void remark(Kind kind, String name, Phrase reason) {

@@ -282,9 +282,7 @@ final class ConfigArchiveTest {
                         tuple(
                                 "DEV/missing",
                                 "it is listed in .metadata.yml, but the zip has no file for it"),
-                        tuple(
-                                "DEV/picture",
-                                "it is not valid UTF-8 text; save it as UTF-8"),
+                        tuple("DEV/picture", "it is not valid UTF-8 text; save it as UTF-8"),
                         tuple("DEV/new", "it is not listed in .metadata.yml"));
     }
 

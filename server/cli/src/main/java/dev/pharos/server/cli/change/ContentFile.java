@@ -1,6 +1,5 @@
 package dev.pharos.server.cli.change;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.core.config.SyntaxProblem;
@@ -8,14 +7,10 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.text.TextEncoding;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.HexFormat;
-import java.util.regex.Pattern;
 import picocli.CommandLine.Option;
 
 /**
@@ -67,8 +62,8 @@ public final class ContentFile {
     }
 
     /**
-     * Decodes one file of a folder. Refuses a file that has another meaning in UTF-8, because a pull
-     * writes UTF-8 into the same folder.
+     * Decodes one file of a folder. Refuses a file that has another meaning in UTF-8, because a
+     * pull writes UTF-8 into the same folder.
      */
     public String decodeOneOfMany(String name, byte[] bytes) throws IOException {
         Charset requested = requested();
@@ -88,11 +83,16 @@ public final class ContentFile {
     private static String decode(Phrase name, byte[] bytes, Charset requested) throws IOException {
         Charset encoding = TextEncoding.marked(bytes, requested);
         Phrase refusal =
-                new Phrase("{name} is not valid {encoding} text (name its encoding with"
-                        + " an option such as --encoding GBK)");
+                new Phrase(
+                        "{name} is not valid {encoding} text (name its encoding with"
+                                + " an option such as --encoding GBK)");
         String text =
                 TextEncoding.decode(bytes, encoding)
-                        .orElseThrow(() -> new PhrasedException(refusal.with("name", name).with("encoding", encoding)));
+                        .orElseThrow(
+                                () ->
+                                        new PhrasedException(
+                                                refusal.with("name", name)
+                                                        .with("encoding", encoding)));
         return encoding.equals(UTF_8) ? text : TextEncoding.withoutMark(text);
     }
 

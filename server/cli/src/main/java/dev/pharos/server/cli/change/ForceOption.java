@@ -25,9 +25,7 @@ import picocli.CommandLine.Option;
  * configurations of a command or only to the named configurations.
  */
 public final class ForceOption {
-    /**
-     * The value of {@code --force} when the user names no configuration.
-     */
+    /** The value of {@code --force} when the user names no configuration. */
     private static final String ALL = "true";
 
     private static final String NONE = "false";

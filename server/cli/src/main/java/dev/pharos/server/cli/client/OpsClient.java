@@ -387,9 +387,7 @@ public record OpsClient(NodeClient node, UnaryOperator<String> suggestions, Stri
                         || !response.body().startsWith("{\"code\":"));
     }
 
-    /**
-     * Returns the configurations that match a search and have gray releases.
-     */
+    /** Returns the configurations that match a search and have gray releases. */
     public List<GrayConfig> grays(Map<String, String> search) throws IOException {
         NodeClient.Response response =
                 node.find(

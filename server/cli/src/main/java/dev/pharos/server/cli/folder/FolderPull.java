@@ -140,7 +140,9 @@ public record FolderPull(
 
     private static boolean has(byte[] bytes, String content) {
         return Arrays.equals(bytes, content.getBytes(UTF_8))
-                || TextEncoding.ofFile(bytes).filter(text -> EditorText.isSame(text, content)).isPresent();
+                || TextEncoding.ofFile(bytes)
+                        .filter(text -> EditorText.isSame(text, content))
+                        .isPresent();
     }
 
     /**

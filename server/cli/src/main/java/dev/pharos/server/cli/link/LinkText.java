@@ -158,8 +158,8 @@ record LinkText(OutputFormat format, String link) {
         if (steps.isEmpty()) {
             format.line(
                     new Phrase(
-                                    "The checklist for a move is not ready yet. Run this command"
-                                            + " again when the link has finished copying."));
+                            "The checklist for a move is not ready yet. Run this command"
+                                    + " again when the link has finished copying."));
             return;
         }
         format.line(new Phrase("Checklist for a move away from {link}:").with("link", link));

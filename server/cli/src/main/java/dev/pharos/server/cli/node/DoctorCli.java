@@ -69,12 +69,10 @@ public final class DoctorCli implements Callable<Integer>, LanguageChoice {
                             + " this data folder. It did not check the Raft log, the snapshots, the"
                             + " database or the other nodes");
 
-
     /** Fetches the health report of a node. */
     interface HealthSource {
         JsonObject read() throws IOException;
     }
-
 
     private boolean isRunning;
 

@@ -60,6 +60,10 @@ public final class CredentialFiles {
                             .with("file", file));
         }
         Phrase invalid = new Phrase("{option} {file} is not valid UTF-8 text; save it as UTF-8");
-        return TextEncoding.ofFile(bytes).orElseThrow(() -> new PhrasedException(invalid.with("option", option).with("file", file)));
+        return TextEncoding.ofFile(bytes)
+                .orElseThrow(
+                        () ->
+                                new PhrasedException(
+                                        invalid.with("option", option).with("file", file)));
     }
 }

@@ -23,7 +23,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -229,7 +228,7 @@ public final class ServiceCli {
         NodeClient.Response response = node.find("/v3/console/ops/instance/list", search);
         return response.isSuccess()
                 && InstanceCli.instances(node, response).stream()
-                        .anyMatch(InstanceStatus::ownedByConnection);
+                        .anyMatch(one -> one.ownedByConnection());
     }
 
     @Command(

@@ -20,7 +20,6 @@ import dev.pharos.server.runtime.SystemRuntime;
 import dev.pharos.server.service.encryption.KeyFile;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
-import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings.Finding;
 import java.io.IOException;

@@ -1,6 +1,5 @@
 package dev.pharos.server.cluster.codec;
 
-import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.command.Subject;
 import dev.pharos.core.config.Capacity;
 import dev.pharos.core.config.ConfigState;
@@ -107,7 +106,7 @@ public final class StateSnapshotCodec {
                 Format.entry(PersistentCommandCodec.SETTING, Formats.TEXT),
                 naming.settings().set().entrySet());
         subjects.codecs().forEach(codec -> write(snapshot, codec, parts));
-            parts.add(LEVEL, Formats.INT32, snapshot.level());
+        parts.add(LEVEL, Formats.INT32, snapshot.level());
     }
 
     private static <V> void write(StateSnapshot snapshot, SubjectCodec<?, V> codec, Parts parts) {

@@ -1,6 +1,5 @@
 package dev.pharos.server.cluster.codec;
 
-import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.webhook.DeliveryStatus;
 import dev.pharos.core.webhook.HistoryCursor;
 import dev.pharos.core.webhook.Webhook;
@@ -45,7 +44,10 @@ final class WebhookCodec {
         return observe.transitions().stream()
                 .flatMap(one -> one.event().stream())
                 .map(WebhookEvent::type)
-                .anyMatch(type -> type == WebhookEvent.Type.REQUEST_APPROVED || type == WebhookEvent.Type.REQUEST_REJECTED);
+                .anyMatch(
+                        type ->
+                                type == WebhookEvent.Type.REQUEST_APPROVED
+                                        || type == WebhookEvent.Type.REQUEST_REJECTED);
     }
 
     private static WebhookView position(WebhookView view, Fields<WebhookView> io) {

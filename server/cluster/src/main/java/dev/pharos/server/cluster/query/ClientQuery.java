@@ -73,7 +73,6 @@ record ClientQuery<Q, A>(
             new ClientQuery<>(
                     14, Formats.TEXT, Format.list(ClientQuery::program), ClientDirectory::programs);
 
-
     static final ClientQuery<List<String>, List<ClientInterests>> INTERESTS =
             new ClientQuery<>(
                     8,
@@ -99,9 +98,7 @@ record ClientQuery<Q, A>(
                     Formats.INT32,
                     ClientDirectory::relocate);
 
-    /**
-     * Asks for all listeners of several configurations.
-     */
+    /** Asks for all listeners of several configurations. */
     static final ClientQuery<List<ConfigKey>, List<Listener>> ALL_LISTENERS =
             new ClientQuery<>(
                     13,

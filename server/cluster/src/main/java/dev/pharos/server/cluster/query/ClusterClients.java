@@ -20,7 +20,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -120,7 +119,9 @@ public record ClusterClients(ClientDirectory local, PeerNetwork network, Cluster
 
     @Override
     public CompletionStage<List<Program>> programs(String search) {
-        return gather(answerOf(local.programs(search)), node -> request(node, ClientQuery.PROGRAMS, search))
+        return gather(
+                        answerOf(local.programs(search)),
+                        node -> request(node, ClientQuery.PROGRAMS, search))
                 .thenApply(all -> distinct(flat(all.found())));
     }
 

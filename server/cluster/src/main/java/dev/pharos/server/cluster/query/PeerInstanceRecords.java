@@ -17,7 +17,6 @@ import dev.pharos.server.spi.naming.InstanceRecords.Removal;
 import dev.pharos.server.spi.naming.UnconfirmedInstances;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -68,7 +67,6 @@ public record PeerInstanceRecords(NodeRuntime runtime, PeerNetwork network, Node
                 network,
                 List.of(
                         new Handler<>(events(runtime), here::events),
-                        
                         PeerUnconfirmed.handler(unconfirmed),
                         new Handler<>(
                                 contacts(runtime),
@@ -82,9 +80,8 @@ public record PeerInstanceRecords(NodeRuntime runtime, PeerNetwork network, Node
         return events(runtime).ask(network, peer, service, EVENTS_TIMEOUT);
     }
 
-    private static PeerQuery<ServiceName, List<InstanceEvent>> events(
-            NodeRuntime clock) {
-return query(EVENTS, NamingFields.SERVICE, clock, InstanceRecordFields::event);
+    private static PeerQuery<ServiceName, List<InstanceEvent>> events(NodeRuntime clock) {
+        return query(EVENTS, NamingFields.SERVICE, clock, InstanceRecordFields::event);
     }
 
     @Override
@@ -104,7 +101,7 @@ return query(EVENTS, NamingFields.SERVICE, clock, InstanceRecordFields::event);
     }
 
     private static PeerQuery<String, List<Removal>> removals(NodeRuntime clock) {
-return query(REMOVALS, Formats.TEXT, clock, InstanceRecordFields::removal);
+        return query(REMOVALS, Formats.TEXT, clock, InstanceRecordFields::removal);
     }
 
     /**

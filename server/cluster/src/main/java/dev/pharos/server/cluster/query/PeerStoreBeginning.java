@@ -1,6 +1,5 @@
 package dev.pharos.server.cluster.query;
 
-import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.codec.Formats;
 import dev.pharos.server.spi.NodeRuntime;
@@ -14,7 +13,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.ToIntFunction;
 
 /**
  * Makes the members agree on when their store began. The earliest time wins, so a node that has
@@ -49,8 +47,7 @@ public final class PeerStoreBeginning implements AutoCloseable {
         void merge(long millis);
     }
 
-    public PeerStoreBeginning(
-            PeerNetwork network, ClusterView view, Beginning own) {
+    public PeerStoreBeginning(PeerNetwork network, ClusterView view, Beginning own) {
         this.network = network;
         this.view = view;
         this.own = own;
@@ -87,11 +84,12 @@ public final class PeerStoreBeginning implements AutoCloseable {
     }
 
     private void ask(NodeId node, String cluster) {
-        long millis = BEGINNING
-                                .ask(network, node, cluster, TIMEOUT)
-                                .exceptionally(_ -> NO_ANSWER)
-                                .toCompletableFuture()
-                                .join();
+        long millis =
+                BEGINNING
+                        .ask(network, node, cluster, TIMEOUT)
+                        .exceptionally(_ -> NO_ANSWER)
+                        .toCompletableFuture()
+                        .join();
         if (millis != NO_ANSWER) {
             own.merge(millis);
             answered.add(node);

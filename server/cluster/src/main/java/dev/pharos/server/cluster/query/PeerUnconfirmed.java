@@ -10,7 +10,6 @@ import dev.pharos.server.spi.naming.UnconfirmedRemoval;
 import dev.pharos.server.spi.naming.UnconfirmedRemoval.Place;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -25,10 +24,15 @@ public record PeerUnconfirmed(PeerNetwork network) implements UnconfirmedRemoval
                     PeerNetwork.Topic.INSTANCE_RECORDS,
                     4,
                     io -> io.optional(service -> service, NamingFields.SERVICE),
-                    io -> new UnconfirmedRemoval(io.list(UnconfirmedRemoval::instances, PeerUnconfirmed::place)));
+                    io ->
+                            new UnconfirmedRemoval(
+                                    io.list(
+                                            UnconfirmedRemoval::instances,
+                                            PeerUnconfirmed::place)));
 
     static PeerQuery.Handler<?, ?> handler(UnconfirmedInstances here) {
-        return new PeerQuery.Handler<>(REMOVE, service -> here.remove(service).thenApply(UnconfirmedRemoval::of));
+        return new PeerQuery.Handler<>(
+                REMOVE, service -> here.remove(service).thenApply(UnconfirmedRemoval::of));
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.pharos.server.cluster.replication;
 
-import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.command.Outcome;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.NodeId;
@@ -196,7 +195,7 @@ public final class EphemeralReplication implements AutoCloseable {
     private void reportSilence(List<SilentClient> clients) {
         List<byte[]> messages = SilenceReports.messages(clients, runtime.steadyMillis());
         for (NodeId peer : peers.ids()) {
-                messages.forEach(message -> network.send(peer, Topic.REPLICATION, message));
+            messages.forEach(message -> network.send(peer, Topic.REPLICATION, message));
         }
     }
 

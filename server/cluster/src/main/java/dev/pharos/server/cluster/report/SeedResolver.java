@@ -11,8 +11,8 @@ import java.util.function.Function;
 
 /**
  * Decides which node each entry of the node lists stands for. A node is its id, so it keeps only
- * the entry at which it was seen last. Entries without a working connection get a {@link SignOfLife}
- * if their node is known to run.
+ * the entry at which it was seen last. Entries without a working connection get a {@link
+ * SignOfLife} if their node is known to run.
  *
  * @param known the last known address of each member
  * @param callers the handshakes of the nodes that are connected to this node's peer port

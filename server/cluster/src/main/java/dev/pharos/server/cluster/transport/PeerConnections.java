@@ -69,7 +69,8 @@ public final class PeerConnections implements PeerNetwork, AutoCloseable {
                         settings,
                         new ClusterSecret(settings.secret(), settings.previousSecret()),
                         new PeerMeter(),
-                        () -> this.self, new ConcurrentHashMap<>());
+                        () -> this.self,
+                        new ConcurrentHashMap<>());
         this.self = self;
         this.loops =
                 new MultiThreadIoEventLoopGroup(
@@ -208,7 +209,13 @@ public final class PeerConnections implements PeerNetwork, AutoCloseable {
             context.tooOld().put(node, peer.handshake());
             peer.connection().close();
             Optional.ofNullable(routes.get(node))
-                    .ifPresent(route -> context.refusalOfRelease(peer.handshake()).ifPresent(reason -> loops.execute(() -> route.close(reason))));
+                    .ifPresent(
+                            route ->
+                                    context.refusalOfRelease(peer.handshake())
+                                            .ifPresent(
+                                                    reason ->
+                                                            loops.execute(
+                                                                    () -> route.close(reason))));
         }
     }
 

@@ -1,11 +1,11 @@
 package dev.pharos.server.cluster.transport;
 
-import java.util.concurrent.ConcurrentMap;
-import java.util.Optional;
-import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.metrics.PeerMeter;
 import dev.pharos.server.spi.NodeRuntime;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentMap;
 import java.util.function.Supplier;
 
 /**
@@ -26,8 +26,12 @@ record PeerContext(
     Optional<Phrase> refusalOfRelease(Handshake other) {
         return Optional.ofNullable(tooOld.get(other.id()))
                 .filter(other::isSameRun)
-                .map(old -> new Phrase("the node at {address} runs a release before 0.7.0, but the node at {own} speaks"
-                 + " version 0.7.0 or later; upgrade all nodes to 0.7.0 first")
-                 .with("address", old.address()).with("own", self.get().address()));
+                .map(
+                        old ->
+                                new Phrase(
+                                                "the node at {address} runs a release before 0.7.0, but the node at {own} speaks"
+                                                        + " version 0.7.0 or later; upgrade all nodes to 0.7.0 first")
+                                        .with("address", old.address())
+                                        .with("own", self.get().address()));
     }
 }

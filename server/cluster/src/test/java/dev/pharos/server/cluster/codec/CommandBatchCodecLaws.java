@@ -3,7 +3,6 @@ package dev.pharos.server.cluster.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.pharos.core.access.AccessCommand;
 import dev.pharos.core.command.Command;
 import dev.pharos.core.command.Declaration;
 import dev.pharos.core.command.FeatureLevel;
@@ -16,8 +15,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -81,7 +78,7 @@ final class CommandBatchCodecLaws {
                 random -> {
                     Command<?> command = new RandomCommands(random).any();
                     int level = command.declaration().level().number();
-int released = releasedLevel(command);
+                    int released = releasedLevel(command);
                     assertThat(level).as("level of %s", command.getClass()).isEqualTo(released);
                     assertThat(level)
                             .as("FeatureLevel.CURRENT")

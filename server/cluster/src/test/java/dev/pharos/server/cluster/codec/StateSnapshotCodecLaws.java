@@ -3,7 +3,6 @@ package dev.pharos.server.cluster.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.core.command.Command;
-import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.command.Subject;
 import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.config.ConfigState;
@@ -120,8 +119,7 @@ final class StateSnapshotCodecLaws {
         StateSnapshot image() {
             Map<Subject<?, ?>, Object> views = new HashMap<>();
             subjects.forEach(one -> views.put(one.subject(), one.state().view()));
-            return new StateSnapshot(
-                    configState.snapshot(), namingState.snapshot(), views, level);
+            return new StateSnapshot(configState.snapshot(), namingState.snapshot(), views, level);
         }
 
         void restore(StateSnapshot image) {

@@ -78,7 +78,8 @@ final class SeedResolverTest {
         nowMillis = 9_999;
         assertThat(resolve(reached(2, "b")).getFirst().signOfLife()).isEmpty();
         nowMillis = 10_000;
-        assertThat(resolve(reached(2, "b")).getFirst().signOfLife()).contains(new SignOfLife.OneWay());
+        assertThat(resolve(reached(2, "b")).getFirst().signOfLife())
+                .contains(new SignOfLife.OneWay());
         callers.put(new NodeId("b"), handshake("b", 2));
         assertThat(resolve(reached(2, "b")).getFirst().signOfLife()).isEmpty();
     }

@@ -239,10 +239,7 @@ public final class ClusterRuntime implements AutoCloseable {
 
     /** Returns the findings of all nodes. */
     public Diagnosis diagnosis() {
-        return new ClusterDiagnosis(
-                this::findingsByNode,
-                
-                true);
+        return new ClusterDiagnosis(this::findingsByNode, true);
     }
 
     /** Returns the findings of this node, and of each other node that has shared its findings. */

@@ -1,6 +1,5 @@
 package dev.pharos.server.bootstrap.node;
 
-import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.lock.LockState;
 import dev.pharos.server.api.console.LockEndpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
@@ -165,9 +164,7 @@ public final class NodeAssembly implements AutoCloseable {
         return new LockService(
                 node.runtime(),
                 node.state().of(LockState.SUBJECT),
-                new LockService.Cluster(
-                        node.log().services(),
-                        () -> ledTerm(node.view().now())),
+                new LockService.Cluster(node.log().services(), () -> ledTerm(node.view().now())),
                 node.componentSettings().leases());
     }
 

@@ -288,8 +288,7 @@ final class WebConsole {
                                 cluster -> new PeerUnconfirmed(cluster.network()))
                         .orElse(
                                 (_, service) ->
-                                        here.remove(service)
-                                                .thenApply(UnconfirmedRemoval::of));
+                                        here.remove(service).thenApply(UnconfirmedRemoval::of));
         return new UnconfirmedService(
                 node.runtime(), node.services().catalog().writer(), node.view(), here, peers);
     }

@@ -52,8 +52,7 @@ final class Webhooks {
                         node.log().services());
         var networks = AllowedNetworks.parse(node.settings().of(SettingKeys.WEBHOOK_NETWORKS));
         this.sender = new HttpWebhookSender(node.runtime(), networks, TIMEOUT, links());
-        this.requests =
-                new RequestEvents(log, node.state().of(ReviewState.SUBJECT)::view);
+        this.requests = new RequestEvents(log, node.state().of(ReviewState.SUBJECT)::view);
         this.startMillis = node.runtime().steadyMillis();
     }
 

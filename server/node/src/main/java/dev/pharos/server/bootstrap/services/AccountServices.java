@@ -1,6 +1,5 @@
 package dev.pharos.server.bootstrap.services;
 
-import dev.pharos.server.state.StateMachines;
 import dev.pharos.core.hold.HoldState;
 import dev.pharos.server.api.json.ai.JsonLayouts;
 import dev.pharos.server.auth.PasswordHasher;
@@ -18,7 +17,7 @@ import dev.pharos.server.service.account.SettingChanges;
 import dev.pharos.server.service.account.TokenVerifier;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.log.CommandLog;
-import dev.pharos.server.state.LevelGate;
+import dev.pharos.server.state.StateMachines;
 import java.time.Duration;
 
 /** The application services for logins and permissions. */

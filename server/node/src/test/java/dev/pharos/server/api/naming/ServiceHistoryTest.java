@@ -448,9 +448,7 @@ final class ServiceHistoryTest {
                         new PeerUnconfirmed(links.network(new NodeId("asking"))));
 
         assertThat(done(service.remove(OPERATOR, Optional.empty())))
-                .isEqualTo(
-                        new UnconfirmedService.RemovalReport(
-                                3, List.of("127.0.0.1:8852"), List.of()));
+                .isEqualTo(new UnconfirmedService.RemovalReport(3, List.of("127.0.0.1:8852")));
         pass(10);
         assertThat(a.state.instances(ORDERS)).isEmpty();
         assertThat(laterEventsOfPort(1))

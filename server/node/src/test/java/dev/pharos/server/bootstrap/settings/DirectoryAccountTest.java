@@ -16,9 +16,7 @@ import dev.pharos.server.runtime.SystemRuntime;
 import dev.pharos.server.service.account.LoginService;
 import dev.pharos.server.service.retention.RetentionJob;
 import dev.pharos.server.spi.log.CommandLog;
-import dev.pharos.server.spi.log.MemberLevels;
 import dev.pharos.server.state.ConfigStateMachine;
-import dev.pharos.server.state.LevelGate;
 import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.StateMachines;
 import dev.pharos.server.state.StateSettings;
@@ -47,12 +45,11 @@ final class DirectoryAccountTest {
                             SubjectMachine.of(
                                     runtime, StateSettings.STANDARD, Subjects.STANDARD.all()));
             CommandLog log = new InMemoryCommandLog(runtime, state);
-            LevelGate gate = new LevelGate(MemberLevels.ALONE, state);
             LoginService logins =
                     AccountServices.of(
                                     runtime,
                                     log,
-                                    gate,
+                                    state,
                                     components.auth().tokens(),
                                     new PasswordHasher(),
                                     RetentionJob.Retention.STANDARD.history())

@@ -1,14 +1,11 @@
 package dev.pharos.server.service.account;
 
-import dev.pharos.server.state.StateMachines;
 import dev.pharos.core.access.AccessCommand;
 import dev.pharos.core.access.AccessState;
 import dev.pharos.core.access.AccessView;
 import dev.pharos.core.access.User;
-import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.config.Author;
 import dev.pharos.core.model.BuiltInUsers;
-import dev.pharos.core.model.Fault;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.CommandWriter;
 import dev.pharos.server.service.DecisionLog;
@@ -16,7 +13,7 @@ import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.log.CommandLog;
-import dev.pharos.server.state.LevelGate;
+import dev.pharos.server.state.StateMachines;
 import dev.pharos.server.state.SubjectMachine;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;

@@ -4,7 +4,6 @@ import dev.pharos.core.access.AccessCommand;
 import dev.pharos.core.access.AccessView;
 import dev.pharos.core.access.User;
 import dev.pharos.core.model.Fault;
-import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.service.account.AccountItem.Change;
 import dev.pharos.server.service.account.AccountItem.Login;

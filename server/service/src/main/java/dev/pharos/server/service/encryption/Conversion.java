@@ -7,7 +7,6 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.spi.store.ContentStore;
-import dev.pharos.server.state.LevelGate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

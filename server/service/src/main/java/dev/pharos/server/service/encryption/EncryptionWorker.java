@@ -14,7 +14,6 @@ import dev.pharos.core.model.ForeignText;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.store.ContentStore;
-import dev.pharos.server.state.LevelGate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -71,9 +71,7 @@ public final class LockService implements AutoCloseable {
      *
      * @param ledTerm returns the current term if this node is the leader, and empty otherwise
      */
-    public record Cluster(
-            CommandLog log,
-            Supplier<OptionalLong> ledTerm) {}
+    public record Cluster(CommandLog log, Supplier<OptionalLong> ledTerm) {}
 
     /**
      * A lock, together with the client and owner that request it. Nacos clients up to 3.2 send an

@@ -1,6 +1,5 @@
 package dev.pharos.server.service.naming;
 
-import java.util.function.BooleanSupplier;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
@@ -30,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -205,7 +205,12 @@ public final class NamingWriter {
         return commands.log()
                 .barrier(caller.deadline())
                 .thenCompose(_ -> OutcomeStages.of(stateMachine.check(conditional)))
-                .thenCompose(_ -> admit(caller, command, logsConditions.getAsBoolean() ? conditional : command));
+                .thenCompose(
+                        _ ->
+                                admit(
+                                        caller,
+                                        command,
+                                        logsConditions.getAsBoolean() ? conditional : command));
     }
 
     /**

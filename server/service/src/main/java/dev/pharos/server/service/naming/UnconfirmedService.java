@@ -16,7 +16,6 @@ import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.cluster.NodeAnswer;
 import dev.pharos.server.spi.naming.UnconfirmedInstances;
 import dev.pharos.server.spi.naming.UnconfirmedRemoval;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

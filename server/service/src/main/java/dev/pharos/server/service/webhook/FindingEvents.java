@@ -1,6 +1,5 @@
 package dev.pharos.server.service.webhook;
 
-import dev.pharos.core.model.ForeignText;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.webhook.WebhookEvent;
 import dev.pharos.server.spi.cluster.ClusterView;
@@ -11,7 +10,6 @@ import dev.pharos.server.spi.finding.Scope;
 import dev.pharos.server.spi.finding.Statement;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -218,9 +216,7 @@ public final class FindingEvents {
                         cut(remedy.chinese())));
     }
 
-    /**
-     * Returns the cause of a finding without the error text of a database or a library.
-     */
+    /** Returns the cause of a finding without the error text of a database or a library. */
     static Phrase cause(Finding finding) {
         if (!quotes(finding.kind().cause())) {
             return finding.causeText();

@@ -1,13 +1,11 @@
 package dev.pharos.server.service.webhook;
 
-import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.review.ChangeRequest;
 import dev.pharos.core.review.RequestEvent;
 import dev.pharos.core.review.ReviewView;
 import dev.pharos.core.webhook.WebhookEvent;
-import dev.pharos.server.state.LevelGate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -26,9 +24,7 @@ import java.util.function.Supplier;
  * a new leader continues after that decision.
  */
 public record RequestEvents(WebhookLog log, Supplier<ReviewView> reviews) {
-    /**
-     * Approvals and rejections cause events only while this condition is active.
-     */
+    /** Approvals and rejections cause events only while this condition is active. */
     private static final String WATCHING = "watching decisions";
 
     /** An approval or a rejection of one revision. A revision has at most one of each. */
@@ -83,7 +79,8 @@ public record RequestEvents(WebhookLog log, Supplier<ReviewView> reviews) {
     }
 
     /**
-     * Records the new decisions, and returns whether all of them have been recorded. After a failure, a later check tries again.
+     * Records the new decisions, and returns whether all of them have been recorded. After a
+     * failure, a later check tries again.
      */
     private boolean recordDecisions() {
         Conditions conditions = new Conditions(log, "decisions");

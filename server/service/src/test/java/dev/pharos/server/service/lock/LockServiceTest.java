@@ -48,7 +48,6 @@ final class LockServiceTest {
     private final List<String> notified = new ArrayList<>();
     private OptionalLong term = OptionalLong.of(1);
     private Optional<Fault> trouble = Optional.empty();
-    private Optional<Fault> levelRefusal = Optional.empty();
     private int ticks;
 
     LockServiceTest() {
@@ -65,8 +64,7 @@ final class LockServiceTest {
                 new LockService(
                         runtime,
                         state.of(LockState.SUBJECT),
-                        new LockService.Cluster(
-                                new TroubledLog(), this::ledTerm, () -> levelRefusal),
+                        new LockService.Cluster(new TroubledLog(), this::ledTerm),
                         new LockService.Leases(ofSeconds(30), ofSeconds(60)));
         locks.start();
     }
@@ -141,13 +139,6 @@ final class LockServiceTest {
         assertThat(ownerless).isCompletedExceptionally();
         time.pass(ofSeconds(12));
         assertThat(renewal).isCompletedExceptionally();
-    }
-
-    @Test
-    void refusesAtOnceBesideAnEarlierRelease() {
-        levelRefusal =
-                Optional.of(new Fault.Unavailable(Phrase.of("no locks yet"), Phrase.of("upgrade")));
-        assertThat(locks.acquire(claim("ann"), -1, false)).isCompletedExceptionally();
     }
 
     /** With the count 2, the client would hold the lock without renewing it. */

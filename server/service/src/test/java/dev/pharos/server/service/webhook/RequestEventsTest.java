@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.core.access.AccessState;
 import dev.pharos.core.command.Command;
-import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.config.Author;
 import dev.pharos.core.config.Configuration.AuditStamp;
 import dev.pharos.core.model.Namespace;
@@ -24,17 +23,13 @@ import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.push.PushSettings;
 import dev.pharos.server.spi.log.CommandLog;
-import dev.pharos.server.spi.log.MemberLevels.Member;
 import dev.pharos.server.state.ConfigStateMachine;
-import dev.pharos.server.state.LevelGate;
 import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.StateMachines;
 import dev.pharos.server.state.StateSettings;
 import dev.pharos.server.state.SubjectMachine;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
 /** Each check uses a new {@link RequestEvents}, as a new leader would. */

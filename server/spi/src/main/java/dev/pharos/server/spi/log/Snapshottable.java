@@ -1,10 +1,9 @@
 package dev.pharos.server.spi.log;
 
-
 import static dev.pharos.core.command.FeatureLevel.BASE;
+
 import dev.pharos.core.access.AccessState;
 import dev.pharos.core.access.AccessView;
-import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.command.Subject;
 import dev.pharos.core.config.ConfigState;
 import dev.pharos.core.naming.NamingState;

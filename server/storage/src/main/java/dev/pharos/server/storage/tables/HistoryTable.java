@@ -238,7 +238,8 @@ public record HistoryTable(TableColumns columns) {
      * @param published the author and time of the previous change of each main version and each
      *     gray release. This method updates the map.
      */
-    private HistoryRow read(ResultRow row, Map<VersionKey, AuditStamp> published) throws SQLException {
+    private HistoryRow read(ResultRow row, Map<VersionKey, AuditStamp> published)
+            throws SQLException {
         VersionKey release = new VersionKey(row.key(), row.text(6));
         ExtInfo info = ExtInfo.read(row.text(7));
         HistoryRow.Operation operation =

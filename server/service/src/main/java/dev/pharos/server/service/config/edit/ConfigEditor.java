@@ -249,7 +249,8 @@ public record ConfigEditor(NodeRuntime runtime, ConfigLog log, EditRules rules, 
 
     /** Several edits must be atomic, and a compare-and-set removal works only in a change set. */
     private static boolean needsChangeSet(List<Resolved> edits) {
-        return edits.size() > 1 || (edits.getFirst() instanceof Remove remove && remove.expected().isPresent());
+        return edits.size() > 1
+                || (edits.getFirst() instanceof Remove remove && remove.expected().isPresent());
     }
 
     private ChangeSet changeSet(Author author, List<Resolved> edits, long publication) {

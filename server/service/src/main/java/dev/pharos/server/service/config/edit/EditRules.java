@@ -209,7 +209,8 @@ public record EditRules(
                 type,
                 edit.encryptedKey(),
                 edit.metadata(),
-                edit.gray(), edit.expected());
+                edit.gray(),
+                edit.expected());
     }
 
     /**
