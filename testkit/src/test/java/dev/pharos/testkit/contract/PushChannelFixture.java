@@ -182,7 +182,7 @@ final class PushChannelFixture implements AutoCloseable {
                 AccountServices.of(
                         runtime,
                         log,
-                        new LevelGate(MemberLevels.ALONE, state),
+                        state,
                         new AuthSettings(Settings.standard()).tokens(),
                         new PasswordHasher(),
                         RetentionJob.Retention.STANDARD.history());
