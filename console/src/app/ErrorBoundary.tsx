@@ -1,5 +1,5 @@
 import { Component, type ReactNode } from 'react';
-import { Failure } from '../components/Failure';
+import { Failure } from '../components/status/Failure';
 
 /** Shows the reason where a page cannot be drawn, and leaves the rest of the console usable. */
 export class ErrorBoundary extends Component<{ children: ReactNode }, { error: Error | null }> {

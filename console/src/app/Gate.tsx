@@ -4,7 +4,7 @@ import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { isOfProvider, readRights, type Login, type Rights } from '../api/access';
 import { readState } from '../api/cluster';
 import { setToken, whenDenied } from '../api/http';
-import { Failure } from '../components/Failure';
+import { Failure } from '../components/status/Failure';
 import { SignOnAgain } from '../components/SignOn';
 import { useTranslation } from '../i18n';
 import { LoginForm, LoginPage } from '../pages/LoginPage';

@@ -20,7 +20,7 @@ import { Fragment, type ReactNode } from 'react';
 import { NavLink } from 'react-router';
 import { version } from '../../package.json';
 import { countPending } from '../api/review';
-import { pathIn } from '../components/paths';
+import { pathIn } from '../components/navigation/paths';
 import { useTranslation, type Text } from '../i18n';
 import { useScope, useSession } from './session';
 import { useAi } from './useAi';

@@ -2,7 +2,7 @@ import { Empty, Table, type TableProps } from 'antd';
 import { useEffect, type ReactNode } from 'react';
 import type { Page } from '../api/types';
 import { useTranslation } from '../i18n';
-import { Failure } from './Failure';
+import { Failure } from './status/Failure';
 
 export interface Query<T> {
   data: T | undefined;

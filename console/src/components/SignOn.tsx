@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 import { readSignOn, redirectAddress } from '../api/signOn';
 import { forgetProblemAtStart, goToProvider, problemAtStart, type SignOnProblem } from '../app/signOn';
 import { useTranslation } from '../i18n';
-import { explain } from './Failure';
+import { explain } from './status/Failure';
 
 /** Returns the name of the identity provider, or nothing if single sign-on is off. */
 function useProviderName(): string | undefined {

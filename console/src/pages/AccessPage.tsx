@@ -1,9 +1,9 @@
 import { Tabs } from 'antd';
 import { useSession } from '../app/session';
-import { Denied } from '../components/Failure';
-import { Heading } from '../components/Heading';
-import { OpenAccess } from '../components/OpenAccess';
-import { useUrlState } from '../components/useUrlState';
+import { Denied } from '../components/status/Failure';
+import { Heading } from '../components/navigation/Heading';
+import { OpenAccess } from '../components/status/OpenAccess';
+import { useUrlState } from '../components/navigation/useUrlState';
 import { useTranslation } from '../i18n';
 import { AuditTab } from './access/AuditTab';
 import { LoginReportTab } from './access/LoginReportTab';

@@ -4,12 +4,12 @@ import { Link } from 'react-router';
 import { listClients, type Client } from '../api/clients';
 import { useScope } from '../app/session';
 import { DataTable } from '../components/DataTable';
-import { Heading } from '../components/Heading';
+import { Heading } from '../components/navigation/Heading';
 import { Name } from '../components/Name';
-import { configPath, servicePath } from '../components/paths';
-import { SearchField } from '../components/SearchField';
+import { configPath, servicePath } from '../components/navigation/paths';
+import { SearchField } from '../components/forms/SearchField';
 import { plain } from '../components/text';
-import { useUrlState } from '../components/useUrlState';
+import { useUrlState } from '../components/navigation/useUrlState';
 import { useTranslation } from '../i18n';
 
 /** No event tells that a client has connected. */

@@ -4,11 +4,11 @@ import { readCluster } from '../api/cluster';
 import type { ClusterNode } from '../api/types';
 import { useFreshness } from '../app/freshness';
 import { DataTable } from '../components/DataTable';
-import { Advice, Findings } from '../components/Findings';
-import { Heading } from '../components/Heading';
-import { RoleTag } from '../components/RoleTag';
+import { Advice, Findings } from '../components/status/Findings';
+import { Heading } from '../components/navigation/Heading';
+import { RoleTag } from '../components/status/RoleTag';
 import { plain } from '../components/text';
-import { size, span } from '../components/time';
+import { size, span } from '../components/time/time';
 import { useTranslation } from '../i18n';
 
 const POLL_MILLIS = 5_000;

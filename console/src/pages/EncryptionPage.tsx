@@ -2,11 +2,11 @@ import { useQuery } from '@tanstack/react-query';
 import { Alert, Button, Skeleton } from 'antd';
 import { readEncryption, startEncryption, stopEncryption, type Encryption } from '../api/encryption';
 import { useFreshness } from '../app/freshness';
-import { Failure } from '../components/Failure';
-import { Heading } from '../components/Heading';
+import { Failure } from '../components/status/Failure';
+import { Heading } from '../components/navigation/Heading';
 import { plain } from '../components/text';
-import { useConfirm } from '../components/useConfirm';
-import { useRiskyChange } from '../components/useRiskyChange';
+import { useConfirm } from '../components/actions/useConfirm';
+import { useRiskyChange } from '../components/actions/useRiskyChange';
 import { WithCode } from '../components/WithCode';
 import { useTranslation, type Text } from '../i18n';
 

@@ -2,9 +2,9 @@ import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { listLocks, type Lock } from '../api/locks';
 import { DataTable } from '../components/DataTable';
-import { Heading } from '../components/Heading';
+import { Heading } from '../components/navigation/Heading';
 import { Name } from '../components/Name';
-import { SearchField } from '../components/SearchField';
+import { SearchField } from '../components/forms/SearchField';
 import { plain } from '../components/text';
 import { useTranslation } from '../i18n';
 

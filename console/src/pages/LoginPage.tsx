@@ -3,9 +3,9 @@ import { useState } from 'react';
 import { createAdmin, logIn, type Login } from '../api/access';
 import { ApiError } from '../api/http';
 import { Logo } from '../app/Logo';
-import { explain } from '../components/Failure';
-import { LanguageButton } from '../components/LanguageButton';
-import { RepeatPassword } from '../components/RepeatPassword';
+import { explain } from '../components/status/Failure';
+import { LanguageButton } from '../components/navigation/LanguageButton';
+import { RepeatPassword } from '../components/forms/RepeatPassword';
 import { SignOn } from '../components/SignOn';
 import { useTranslation } from '../i18n';
 

@@ -3,15 +3,15 @@ import { Alert, Button, Empty, Spin, Tag } from 'antd';
 import { Link } from 'react-router';
 import { searchText, type MatchingLine, type TextHit } from '../api/search';
 import { useScope } from '../app/session';
-import { Failure } from '../components/Failure';
-import { Heading } from '../components/Heading';
+import { Failure } from '../components/status/Failure';
+import { Heading } from '../components/navigation/Heading';
 import { Name } from '../components/Name';
-import { NamespaceSelect } from '../components/NamespaceSelect';
+import { NamespaceSelect } from '../components/forms/NamespaceSelect';
 import { NamespaceTag } from '../components/NamespaceTag';
-import { configPath } from '../components/paths';
-import { SearchField } from '../components/SearchField';
+import { configPath } from '../components/navigation/paths';
+import { SearchField } from '../components/forms/SearchField';
 import { plain } from '../components/text';
-import { useUrlState } from '../components/useUrlState';
+import { useUrlState } from '../components/navigation/useUrlState';
 import { useTranslation } from '../i18n';
 
 /** `only` names a namespace. */

@@ -118,7 +118,7 @@ export const SERVICE_RACES: Races = {
       sees: [REFUSED, '0.5'],
     },
   ],
-  'components/RemoveUnconfirmed.tsx': [
+  'components/status/RemoveUnconfirmed.tsx': [
     NO_WRITE,
     {
       name: 'the removal of unconfirmed instances',

@@ -3,11 +3,11 @@ import { Alert, Grid, Segmented } from 'antd';
 import { useState } from 'react';
 import { listAudit, type AuditEntry } from '../../api/access';
 import { DataTable } from '../../components/DataTable';
-import { SearchField } from '../../components/SearchField';
+import { SearchField } from '../../components/forms/SearchField';
 import { plain } from '../../components/text';
-import { clock } from '../../components/time';
-import { TimeField } from '../../components/TimeField';
-import { useUrlState } from '../../components/useUrlState';
+import { clock } from '../../components/time/time';
+import { TimeField } from '../../components/time/TimeField';
+import { useUrlState } from '../../components/navigation/useUrlState';
 import { useTranslation } from '../../i18n';
 import { GoBack, GoBackButton, type Origin } from '../rollback/GoBack';
 

@@ -5,10 +5,10 @@ import { addPermission, addRole, ADMIN_ROLE, listUsers, type Permission, type Ro
 import { listConfigs } from '../../api/configs';
 import { listServices } from '../../api/services';
 import { useScope } from '../../app/session';
-import { explain, Failure } from '../../components/Failure';
-import { FormDialog } from '../../components/FormDialog';
-import { NamespaceSelect } from '../../components/NamespaceSelect';
-import { nameRule } from '../../components/nameRules';
+import { explain, Failure } from '../../components/status/Failure';
+import { FormDialog } from '../../components/forms/FormDialog';
+import { NamespaceSelect } from '../../components/forms/NamespaceSelect';
+import { nameRule } from '../../components/forms/nameRules';
 import { plain } from '../../components/text';
 import { useTranslation, type Text } from '../../i18n';
 import { ACTIONS, describe, KINDS } from './permissions';

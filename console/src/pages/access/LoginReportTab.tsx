@@ -3,11 +3,11 @@ import { Alert, Button, Tag } from 'antd';
 import { clearLoginReport, readLoginReport, type MissingRight, type ReportingNode } from '../../api/access';
 import { DataTable } from '../../components/DataTable';
 import { Name } from '../../components/Name';
-import { ServicesAtAddress } from '../../components/ServicesAtAddress';
+import { ServicesAtAddress } from '../../components/status/ServicesAtAddress';
 import { plain, withPort } from '../../components/text';
-import { Time } from '../../components/Time';
-import { clock } from '../../components/time';
-import { useConfirm } from '../../components/useConfirm';
+import { Time } from '../../components/time/Time';
+import { clock } from '../../components/time/time';
+import { useConfirm } from '../../components/actions/useConfirm';
 import { useTranslation, type Text } from '../../i18n';
 
 const REFRESH_MILLIS = 10_000;

@@ -3,13 +3,13 @@ import { Alert, Button, Form, Input, Select, Tag, Typography } from 'antd';
 import { useState } from 'react';
 import { createToken, listTokens, revokeToken, type ApiToken, type NewToken, type TokenValues } from '../../api/access';
 import { DataTable } from '../../components/DataTable';
-import { FormDialog } from '../../components/FormDialog';
+import { FormDialog } from '../../components/forms/FormDialog';
 import { Name } from '../../components/Name';
-import { listedBy, nameRule, unusedRule } from '../../components/nameRules';
+import { listedBy, nameRule, unusedRule } from '../../components/forms/nameRules';
 import { itemsIn, plain } from '../../components/text';
-import { Time } from '../../components/Time';
-import { clock } from '../../components/time';
-import { useConfirm } from '../../components/useConfirm';
+import { Time } from '../../components/time/Time';
+import { clock } from '../../components/time/time';
+import { useConfirm } from '../../components/actions/useConfirm';
 import { useTranslation } from '../../i18n';
 
 const LIFE_DAYS = [30, 90, 365];

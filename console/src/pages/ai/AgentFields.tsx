@@ -1,5 +1,5 @@
 import { Form, Radio } from 'antd';
-import { nameRule } from '../../components/nameRules';
+import { nameRule } from '../../components/forms/nameRules';
 import { useTranslation } from '../../i18n';
 import { JsonField, RequiredText } from './fields';
 import { ifEdited } from './ifEdited';

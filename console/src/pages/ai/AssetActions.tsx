@@ -14,13 +14,13 @@ import {
 } from '../../api/assets';
 import { unlessChanged } from '../../api/versions';
 import { useSeen } from '../../components/changes/useSeen';
-import { explain } from '../../components/Failure';
-import { FormDialog } from '../../components/FormDialog';
-import { nameRule } from '../../components/nameRules';
+import { explain } from '../../components/status/Failure';
+import { FormDialog } from '../../components/forms/FormDialog';
+import { nameRule } from '../../components/forms/nameRules';
 import { InNamespace } from '../../components/NamespaceTag';
 import { plain } from '../../components/text';
-import { useAction } from '../../components/useAction';
-import { useConfirm } from '../../components/useConfirm';
+import { useAction } from '../../components/actions/useAction';
+import { useConfirm } from '../../components/actions/useConfirm';
 import { useTranslation } from '../../i18n';
 import { PromptDialog, type PromptBase } from './PromptDialog';
 import { useWriteAccess } from './useWriteAccess';

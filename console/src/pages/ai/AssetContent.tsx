@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { Select, Skeleton } from 'antd';
 import { useState } from 'react';
 import { readPrompt, readSkillFiles, type AssetKey, type AssetVersion } from '../../api/assets';
-import { Failure } from '../../components/Failure';
+import { Failure } from '../../components/status/Failure';
 import { plain } from '../../components/text';
 import { useTranslation } from '../../i18n';
 

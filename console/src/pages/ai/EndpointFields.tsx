@@ -1,8 +1,8 @@
 import { Form, Input, Radio } from 'antd';
 import { list, text, type Members } from '../../api/ai';
-import { nameRule } from '../../components/nameRules';
-import { NumberField } from '../../components/NumberField';
-import { PORTS } from '../../components/numbers';
+import { nameRule } from '../../components/forms/nameRules';
+import { NumberField } from '../../components/forms/NumberField';
+import { PORTS } from '../../components/forms/numbers';
 import { plain } from '../../components/text';
 import { useTranslation } from '../../i18n';
 import { RequiredText } from './fields';

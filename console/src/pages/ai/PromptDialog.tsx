@@ -12,8 +12,8 @@ import {
 import { NO_DIGEST, orNew, type Subject } from '../../api/versions';
 import { useScope } from '../../app/session';
 import { useSeen } from '../../components/changes/useSeen';
-import { FormDialog } from '../../components/FormDialog';
-import { nameRule, unusedRule } from '../../components/nameRules';
+import { FormDialog } from '../../components/forms/FormDialog';
+import { nameRule, unusedRule } from '../../components/forms/nameRules';
 import { InNamespace } from '../../components/NamespaceTag';
 import { plain } from '../../components/text';
 import { useTranslation } from '../../i18n';

@@ -1,7 +1,7 @@
 import { Checkbox, Form, Input, Upload, type UploadFile } from 'antd';
 import { changeStatus, uploadSkill } from '../../api/assets';
 import { useScope } from '../../app/session';
-import { FormDialog } from '../../components/FormDialog';
+import { FormDialog } from '../../components/forms/FormDialog';
 import { InNamespace } from '../../components/NamespaceTag';
 import { useTranslation } from '../../i18n';
 

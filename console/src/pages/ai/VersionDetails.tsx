@@ -3,7 +3,7 @@ import { Flex, Radio, Skeleton, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { readOffer, type Entry, type Kind } from '../../api/ai';
 import { useScope } from '../../app/session';
-import { Failure } from '../../components/Failure';
+import { Failure } from '../../components/status/Failure';
 import { Code } from '../../components/Name';
 import { plain } from '../../components/text';
 import { useTranslation } from '../../i18n';

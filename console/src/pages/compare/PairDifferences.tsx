@@ -4,7 +4,7 @@ import type { Pair } from '../../api/compare';
 import { readStored } from '../../api/configs';
 import { useScope } from '../../app/session';
 import { labelOf } from '../../app/useAddressScope';
-import { Failure } from '../../components/Failure';
+import { Failure } from '../../components/status/Failure';
 import { Masked } from '../../components/Masked';
 import { DiffView } from '../../editor/DiffView';
 import { useTranslation } from '../../i18n';

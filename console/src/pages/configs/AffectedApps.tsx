@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { Tag } from 'antd';
 import { listGrayReleases, listListeningClients } from '../../api/configs';
 import type { ConfigKey, ListeningClient } from '../../api/types';
-import { SilentNodes } from '../../components/SilentNodes';
+import { SilentNodes } from '../../components/status/SilentNodes';
 import { plain } from '../../components/text';
 import { useTranslation } from '../../i18n';
 import { isOnGray } from './grayClients';

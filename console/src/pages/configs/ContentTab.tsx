@@ -6,12 +6,12 @@ import { baseOf, publish, readStored, releaseGray, releaseToTag } from '../../ap
 import type { ConfigFields, ConfigKey, StoredConfig } from '../../api/types';
 import { isConflict } from '../../api/versions';
 import { needsApproval, useScope, useSession } from '../../app/session';
-import { explain } from '../../components/Failure';
+import { explain } from '../../components/status/Failure';
 import { Masked } from '../../components/Masked';
-import { errorOf, nameProblem } from '../../components/nameRules';
-import { configPath } from '../../components/paths';
+import { errorOf, nameProblem } from '../../components/forms/nameRules';
+import { configPath } from '../../components/navigation/paths';
 import { SEPARATORS } from '../../components/text';
-import { useUrlState } from '../../components/useUrlState';
+import { useUrlState } from '../../components/navigation/useUrlState';
 import { CodeEditor } from '../../editor/CodeEditor';
 import { FORMATS, formatOf } from '../../editor/names';
 import { useTranslation } from '../../i18n';

@@ -5,9 +5,9 @@ import { listDeleted, type ConfigFilter } from '../../api/configs';
 import type { DeletedConfig } from '../../api/types';
 import { DataTable } from '../../components/DataTable';
 import { Name } from '../../components/Name';
-import { configPath } from '../../components/paths';
+import { configPath } from '../../components/navigation/paths';
 import { authorOf } from '../../components/text';
-import { clock } from '../../components/time';
+import { clock } from '../../components/time/time';
 import { useTranslation } from '../../i18n';
 
 interface Props {

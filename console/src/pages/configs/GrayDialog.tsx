@@ -1,9 +1,9 @@
 import { Alert } from 'antd';
 import { useState } from 'react';
 import type { ConfigKey, GrayClients } from '../../api/types';
-import { Dialog } from '../../components/Dialog';
+import { Dialog } from '../../components/actions/Dialog';
 import { InNamespace } from '../../components/NamespaceTag';
-import { useAction } from '../../components/useAction';
+import { useAction } from '../../components/actions/useAction';
 import { useTranslation } from '../../i18n';
 import { clientsOf, parseRule, typedOf } from './grayClients';
 import { GrayPicker } from './GrayPicker';

@@ -2,7 +2,7 @@ import { Alert } from 'antd';
 import type { ConfigDetail, GrayRelease } from '../../api/types';
 import type { Names } from '../../app/secrets';
 import { Masked } from '../../components/Masked';
-import { clock } from '../../components/time';
+import { clock } from '../../components/time/time';
 import { DiffView } from '../../editor/DiffView';
 import { useTranslation } from '../../i18n';
 

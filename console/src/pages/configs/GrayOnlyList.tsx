@@ -3,7 +3,7 @@ import { Alert } from 'antd';
 import { Link } from 'react-router';
 import { listGrayOnly } from '../../api/configs';
 import { useScope } from '../../app/session';
-import { configPath } from '../../components/paths';
+import { configPath } from '../../components/navigation/paths';
 import { plain } from '../../components/text';
 import { useTranslation } from '../../i18n';
 

@@ -6,7 +6,7 @@ import { importConfigs, previewImport, type ImportPolicy } from '../../api/confi
 import { importAsRequest } from '../../api/review';
 import { unlessChanged } from '../../api/versions';
 import { useScope } from '../../app/session';
-import { Failure } from '../../components/Failure';
+import { Failure } from '../../components/status/Failure';
 import { InNamespace } from '../../components/NamespaceTag';
 import { useTranslation } from '../../i18n';
 import { useProposal } from '../requests/useProposal';

@@ -1,7 +1,7 @@
 import { Alert, Button, Radio } from 'antd';
 import { useState } from 'react';
 import type { ConfigFields, ConfigKey, GrayRelease } from '../../api/types';
-import { Dialog } from '../../components/Dialog';
+import { Dialog } from '../../components/actions/Dialog';
 import { Masked } from '../../components/Masked';
 import { itemsIn, plain } from '../../components/text';
 import { ConflictView } from '../../editor/ConflictView';

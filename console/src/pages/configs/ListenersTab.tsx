@@ -5,7 +5,7 @@ import { listListeningClients } from '../../api/configs';
 import type { ConfigDetail, ConfigKey, GrayRelease, ListeningClient } from '../../api/types';
 import { DataTable } from '../../components/DataTable';
 import { Name } from '../../components/Name';
-import { ServicesAtAddress } from '../../components/ServicesAtAddress';
+import { ServicesAtAddress } from '../../components/status/ServicesAtAddress';
 import { plain, withPort } from '../../components/text';
 import { useTranslation } from '../../i18n';
 

@@ -3,7 +3,7 @@ import { Alert } from 'antd';
 import { Link } from 'react-router';
 import { listRequests } from '../../api/review';
 import type { ConfigKey } from '../../api/types';
-import { requestPath } from '../../components/paths';
+import { requestPath } from '../../components/navigation/paths';
 import { plain } from '../../components/text';
 import { useTranslation } from '../../i18n';
 import { StatusTag } from '../requests/StatusTag';

@@ -1,6 +1,6 @@
 import { Tag } from 'antd';
 import type { Effect } from '../../api/review';
-import { Departures } from '../../components/Departures';
+import { Departures } from '../../components/status/Departures';
 import { useTranslation } from '../../i18n';
 
 /** Shows how many clients received a version, and which of them disconnected soon afterwards. */

@@ -1,8 +1,8 @@
 import { Tag } from 'antd';
 import { Link } from 'react-router';
-import { requestPath } from '../../components/paths';
+import { requestPath } from '../../components/navigation/paths';
 import { plain } from '../../components/text';
-import { clock } from '../../components/time';
+import { clock } from '../../components/time/time';
 import { useTranslation } from '../../i18n';
 import type { ConfigRequest } from './requestsOf';
 import { approverOf, type Story } from './stories';

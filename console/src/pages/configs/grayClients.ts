@@ -1,5 +1,5 @@
 import type { GrayClients, GrayRelease, ListeningClient } from '../../api/types';
-import { isInRange, type Range } from '../../components/numbers';
+import { isInRange, type Range } from '../../components/forms/numbers';
 import { addressesIn } from '../../components/text';
 
 /** The clients of a gray release while they are being chosen. */

@@ -1,4 +1,4 @@
-import { useUrlState } from '../../components/useUrlState';
+import { useUrlState } from '../../components/navigation/useUrlState';
 
 const INITIAL = { follow: false };
 

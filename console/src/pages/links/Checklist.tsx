@@ -1,9 +1,9 @@
 import { useMutation } from '@tanstack/react-query';
 import { Alert, Button, Tag } from 'antd';
 import { checkMove, type LinkOptions, type LinkStatus, type MoveStep } from '../../api/links';
-import { explain } from '../../components/Failure';
+import { explain } from '../../components/status/Failure';
 import { plain } from '../../components/text';
-import { Time } from '../../components/Time';
+import { Time } from '../../components/time/Time';
 import { useTranslation } from '../../i18n';
 import { STEP_STATES } from './labels';
 import { NameList } from './NameList';

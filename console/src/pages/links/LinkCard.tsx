@@ -1,6 +1,6 @@
 import { Alert, Button, Descriptions, Tag } from 'antd';
 import type { Link, LinkStatus } from '../../api/links';
-import { span } from '../../components/time';
+import { span } from '../../components/time/time';
 import { plain } from '../../components/text';
 import { useTranslation } from '../../i18n';
 import { Checklist } from './Checklist';

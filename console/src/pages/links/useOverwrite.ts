@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { overwrite } from '../../api/links';
-import { useConfirm } from '../../components/useConfirm';
+import { useConfirm } from '../../components/actions/useConfirm';
 import { useTranslation } from '../../i18n';
 
 /** Returns a function that asks for confirmation, and then tells a link to overwrite configurations. */

@@ -5,9 +5,9 @@ import { listRoles } from '../../api/access';
 import { protect, protectionSubject, type Color } from '../../api/review';
 import { protectionOf, useScope, useSession } from '../../app/session';
 import { useSeen } from '../../components/changes/useSeen';
-import { FormDialog } from '../../components/FormDialog';
+import { FormDialog } from '../../components/forms/FormDialog';
 import { InNamespace, ProtectedTag } from '../../components/NamespaceTag';
-import { useOpenAccess } from '../../components/OpenAccess';
+import { useOpenAccess } from '../../components/status/OpenAccess';
 import { plain, SEPARATORS } from '../../components/text';
 import { useTranslation, type Text } from '../../i18n';
 

@@ -1,12 +1,12 @@
 import { useState } from 'react';
 import type { RecentChange } from '../../api/overview';
 import { useAi } from '../../app/useAi';
-import { explain } from '../../components/Failure';
+import { explain } from '../../components/status/Failure';
 import { Name } from '../../components/Name';
-import { configPath, pathIn, servicePath } from '../../components/paths';
+import { configPath, pathIn, servicePath } from '../../components/navigation/paths';
 import { plain } from '../../components/text';
-import { Time } from '../../components/Time';
-import { useRecent } from '../../components/useRecent';
+import { Time } from '../../components/time/Time';
+import { useRecent } from '../../components/navigation/useRecent';
 import { useTranslation, type Text } from '../../i18n';
 import { GoBack, GoBackButton, type Origin } from '../rollback/GoBack';
 import { Panel } from './Panel';

@@ -1,7 +1,7 @@
 import { Alert } from 'antd';
 import { Link } from 'react-router';
 import type { RecoveryResult } from '../../api/recovery';
-import { requestPath } from '../../components/paths';
+import { requestPath } from '../../components/navigation/paths';
 import { plain } from '../../components/text';
 import { useTranslation } from '../../i18n';
 

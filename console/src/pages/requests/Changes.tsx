@@ -1,7 +1,7 @@
 import { Pagination } from 'antd';
 import { useState } from 'react';
 import type { Change, ChangeRequest } from '../../api/review';
-import { useUrlState } from '../../components/useUrlState';
+import { useUrlState } from '../../components/navigation/useUrlState';
 import { useTranslation } from '../../i18n';
 import { ChangeCard } from './ChangeCard';
 import { ChangeDialog } from './ChangeDialog';

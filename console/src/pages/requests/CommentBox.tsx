@@ -2,8 +2,8 @@ import { Button, Input } from 'antd';
 import { useState } from 'react';
 import { comment } from '../../api/review';
 import { useTypedText } from '../../app/drafts';
-import { numberProblem } from '../../components/numbers';
-import { useAction } from '../../components/useAction';
+import { numberProblem } from '../../components/forms/numbers';
+import { useAction } from '../../components/actions/useAction';
 import { useTranslation } from '../../i18n';
 import { TEXT_COUNT } from './texts';
 

@@ -1,10 +1,10 @@
 import { useState, type ReactNode } from 'react';
 import { publishRequest, type ChangeRequest } from '../../api/review';
-import { BY_ADDRESS } from '../../components/Departures';
-import { Dialog } from '../../components/Dialog';
+import { BY_ADDRESS } from '../../components/status/Departures';
+import { Dialog } from '../../components/actions/Dialog';
 import { InNamespace } from '../../components/NamespaceTag';
-import { useAction } from '../../components/useAction';
-import { useGrayConsent } from '../../components/useGrayConsent';
+import { useAction } from '../../components/actions/useAction';
+import { useGrayConsent } from '../../components/actions/useGrayConsent';
 import { useTranslation } from '../../i18n';
 
 interface Props {

@@ -1,5 +1,5 @@
 import { Alert, Checkbox } from 'antd';
-import { explain } from '../../components/Failure';
+import { explain } from '../../components/status/Failure';
 import { useTranslation } from '../../i18n';
 import { isUnparsed, type Attempt } from './useAttempt';
 

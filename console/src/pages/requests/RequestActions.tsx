@@ -15,8 +15,8 @@ import {
 } from '../../api/review';
 import { unlessChanged } from '../../api/versions';
 import { needsApproval, useScope } from '../../app/session';
-import { requestPath } from '../../components/paths';
-import { useConfirm } from '../../components/useConfirm';
+import { requestPath } from '../../components/navigation/paths';
+import { useConfirm } from '../../components/actions/useConfirm';
 import { useTranslation } from '../../i18n';
 import { AffectedList, effectOf } from './AffectedList';
 import { PublishAllDialog } from './PublishAllDialog';

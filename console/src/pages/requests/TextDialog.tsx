@@ -1,7 +1,7 @@
 import { Form, Input } from 'antd';
 import type { ReactNode } from 'react';
 import { useTypedText } from '../../app/drafts';
-import { FormDialog } from '../../components/FormDialog';
+import { FormDialog } from '../../components/forms/FormDialog';
 import { InNamespace } from '../../components/NamespaceTag';
 import { useTranslation, type Text } from '../../i18n';
 import { TEXT_MAX } from './texts';

@@ -1,9 +1,9 @@
 import { Tag } from 'antd';
 import { Link } from 'react-router';
 import type { ChangeRequest, RequestEvent } from '../../api/review';
-import { requestPath } from '../../components/paths';
+import { requestPath } from '../../components/navigation/paths';
 import { plain } from '../../components/text';
-import { Time } from '../../components/Time';
+import { Time } from '../../components/time/Time';
 import { useTranslation, type Text } from '../../i18n';
 import { GrayRule } from '../configs/GrayRule';
 import { placeOf, splitPlace } from './places';

@@ -13,7 +13,7 @@ import {
 } from '../../api/review';
 import { useTypedText } from '../../app/drafts';
 import { needsApproval, useScope } from '../../app/session';
-import { requestPath } from '../../components/paths';
+import { requestPath } from '../../components/navigation/paths';
 import { useTranslation, type Text } from '../../i18n';
 import { placeOf } from './places';
 import { useAttempt } from './useAttempt';

@@ -14,10 +14,10 @@ import type { Instance, Override, ServiceCluster, ServiceDetail, ServiceKey } fr
 import { unlessChanged } from '../../api/versions';
 import { useSession } from '../../app/session';
 import { DataTable, type Sorting } from '../../components/DataTable';
-import { Metadata } from '../../components/Metadata';
+import { Metadata } from '../../components/forms/Metadata';
 import { plain, withPort } from '../../components/text';
-import { useAction } from '../../components/useAction';
-import { useConfirm } from '../../components/useConfirm';
+import { useAction } from '../../components/actions/useAction';
+import { useConfirm } from '../../components/actions/useConfirm';
 import { useTranslation } from '../../i18n';
 import { isLinkCopy, originOf } from './copies';
 import { HealthCheckDialog } from './HealthCheckDialog';

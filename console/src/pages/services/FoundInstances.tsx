@@ -4,7 +4,7 @@ import { addressOf } from '../../api/address';
 import { searchInstances, type FoundInstance } from '../../api/services';
 import { DataTable, type Paging } from '../../components/DataTable';
 import { Name } from '../../components/Name';
-import { servicePath } from '../../components/paths';
+import { servicePath } from '../../components/navigation/paths';
 import { plain } from '../../components/text';
 import { useTranslation } from '../../i18n';
 import { CopyTag } from './copies';

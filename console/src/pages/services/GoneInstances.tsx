@@ -3,9 +3,9 @@ import { addressOf } from '../../api/address';
 import type { GoneInstance, Search } from '../../api/services';
 import { DataTable, type Query } from '../../components/DataTable';
 import { Name } from '../../components/Name';
-import { servicePath } from '../../components/paths';
+import { servicePath } from '../../components/navigation/paths';
 import { plain } from '../../components/text';
-import { clock } from '../../components/time';
+import { clock } from '../../components/time/time';
 import { useTranslation } from '../../i18n';
 import { reasonInWords } from './reasons';
 

@@ -1,8 +1,8 @@
 import { defaultCluster, serviceSubject, updateCluster } from '../../api/services';
 import type { ServiceDetail } from '../../api/types';
 import { useSeen } from '../../components/changes/useSeen';
-import { FormDialog } from '../../components/FormDialog';
-import { fromRows, MetadataField, toRows, type Row } from '../../components/Metadata';
+import { FormDialog } from '../../components/forms/FormDialog';
+import { fromRows, MetadataField, toRows, type Row } from '../../components/forms/Metadata';
 import { InNamespace } from '../../components/NamespaceTag';
 import { plain } from '../../components/text';
 import { checkValues, HealthCheckFields, withCheck, type CheckValues } from './HealthCheckFields';

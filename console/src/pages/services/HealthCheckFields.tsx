@@ -1,7 +1,7 @@
 import { Form, Input, Select, Switch } from 'antd';
 import type { ServiceCluster } from '../../api/types';
-import { NumberField } from '../../components/NumberField';
-import { PORTS } from '../../components/numbers';
+import { NumberField } from '../../components/forms/NumberField';
+import { PORTS } from '../../components/forms/numbers';
 import { useTranslation } from '../../i18n';
 
 export type CheckValues = ReturnType<typeof checkValues>;

@@ -2,10 +2,10 @@ import { Form, Switch } from 'antd';
 import { instanceSubject, overrideInstance } from '../../api/services';
 import type { Instance, Override, ServiceKey } from '../../api/types';
 import { useSeen } from '../../components/changes/useSeen';
-import { FormDialog } from '../../components/FormDialog';
-import { fromRows, MetadataField, toRows, type Row } from '../../components/Metadata';
+import { FormDialog } from '../../components/forms/FormDialog';
+import { fromRows, MetadataField, toRows, type Row } from '../../components/forms/Metadata';
 import { InNamespace } from '../../components/NamespaceTag';
-import { NumberField } from '../../components/NumberField';
+import { NumberField } from '../../components/forms/NumberField';
 import { withPort } from '../../components/text';
 import { useTranslation } from '../../i18n';
 

@@ -3,7 +3,7 @@ import type { Unconfirmed } from '../../api/services';
 import type { Instance } from '../../api/types';
 import { useFreshness } from '../../app/freshness';
 import { withPort } from '../../components/text';
-import { clock } from '../../components/time';
+import { clock } from '../../components/time/time';
 import { useTranslation, type Text } from '../../i18n';
 import { CopyTag, originOf } from './copies';
 import { LOST_CONTACTS } from './reasons';

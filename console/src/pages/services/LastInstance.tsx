@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { readDependencies } from '../../api/dependencies';
 import type { ServiceKey } from '../../api/types';
-import { SilentNodes } from '../../components/SilentNodes';
+import { SilentNodes } from '../../components/status/SilentNodes';
 import { useTranslation } from '../../i18n';
 import { callersOf } from './neighbours';
 

@@ -10,12 +10,12 @@ import {
 } from '../../api/services';
 import type { ServiceDetail } from '../../api/types';
 import { useSeen } from '../../components/changes/useSeen';
-import { FormDialog } from '../../components/FormDialog';
-import { fromRows, MetadataField, type Row } from '../../components/Metadata';
-import { nameRule, unusedRule } from '../../components/nameRules';
+import { FormDialog } from '../../components/forms/FormDialog';
+import { fromRows, MetadataField, type Row } from '../../components/forms/Metadata';
+import { nameRule, unusedRule } from '../../components/forms/nameRules';
 import { InNamespace } from '../../components/NamespaceTag';
-import { NumberField } from '../../components/NumberField';
-import { PORTS } from '../../components/numbers';
+import { NumberField } from '../../components/forms/NumberField';
+import { PORTS } from '../../components/forms/numbers';
 import { plain } from '../../components/text';
 import { useTranslation } from '../../i18n';
 import { checkValues, HealthCheckFields, withCheck, type CheckValues } from './HealthCheckFields';

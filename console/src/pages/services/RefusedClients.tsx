@@ -1,7 +1,7 @@
 import { Alert } from 'antd';
 import type { MissingRight } from '../../api/access';
 import { plain, withPort } from '../../components/text';
-import { clock } from '../../components/time';
+import { clock } from '../../components/time/time';
 import { useTranslation } from '../../i18n';
 
 /** Names the clients whose requests for a service were refused. */

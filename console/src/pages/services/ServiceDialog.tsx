@@ -4,11 +4,11 @@ import type { ServiceDetail } from '../../api/types';
 import { orNew } from '../../api/versions';
 import { useScope } from '../../app/session';
 import { useSeen } from '../../components/changes/useSeen';
-import { FormDialog } from '../../components/FormDialog';
-import { fromRows, MetadataField, toRows, type Row } from '../../components/Metadata';
-import { nameRule, unusedRule } from '../../components/nameRules';
+import { FormDialog } from '../../components/forms/FormDialog';
+import { fromRows, MetadataField, toRows, type Row } from '../../components/forms/Metadata';
+import { nameRule, unusedRule } from '../../components/forms/nameRules';
 import { InNamespace } from '../../components/NamespaceTag';
-import { NumberField } from '../../components/NumberField';
+import { NumberField } from '../../components/forms/NumberField';
 import { plain } from '../../components/text';
 import { useTranslation } from '../../i18n';
 

@@ -1,7 +1,7 @@
 import type { CheckResult, EventReason } from '../../api/instanceEvents';
 import type { Unconfirmed } from '../../api/services';
 import type { Instance } from '../../api/types';
-import { clock } from '../../components/time';
+import { clock } from '../../components/time/time';
 import type { Text, Translate } from '../../i18n';
 import { originOf } from './copies';
 

@@ -1,7 +1,7 @@
 import { Tag } from 'antd';
 import type { Webhook } from '../../api/webhooks';
 import { plain } from '../../components/text';
-import { Time } from '../../components/Time';
+import { Time } from '../../components/time/Time';
 import { useTranslation } from '../../i18n';
 
 /** How the deliveries to a webhook go. */

@@ -1,7 +1,7 @@
 import { App, Button } from 'antd';
 import { useState } from 'react';
 import { testWebhook } from '../../api/webhooks';
-import { explain } from '../../components/Failure';
+import { explain } from '../../components/status/Failure';
 import { plain } from '../../components/text';
 import { useTranslation } from '../../i18n';
 

@@ -13,8 +13,8 @@ import {
 import { useScope } from '../../app/session';
 import { labelOf } from '../../app/useAddressScope';
 import { useSeen } from '../../components/changes/useSeen';
-import { FormDialog } from '../../components/FormDialog';
-import { listedBy, nameRule, unusedRule } from '../../components/nameRules';
+import { FormDialog } from '../../components/forms/FormDialog';
+import { listedBy, nameRule, unusedRule } from '../../components/forms/nameRules';
 import { plain } from '../../components/text';
 import { catalogueOf, useTranslation } from '../../i18n';
 import { EVENTS, FORMATS } from './labels';

@@ -99,6 +99,8 @@ final class ArchitectureTest {
     private static final String SERVICE_MEMORY = "dev.pharos.server.service.memory..";
     private static final String SERVICE_RETENTION = "dev.pharos.server.service.retention..";
     private static final String SERVICE_REVIEW = "dev.pharos.server.service.review..";
+    private static final String SERVICE_EFFECT = "dev.pharos.server.service.effect..";
+    private static final String SERVICE_ROLLBACK = "dev.pharos.server.service.rollback..";
     private static final String SERVICE_RECOVERY = "dev.pharos.server.service.recovery..";
     private static final String SERVICE_OVERVIEW = "dev.pharos.server.service.overview..";
     private static final String SERVICE_LOCK = "dev.pharos.server.service.lock..";
@@ -271,6 +273,9 @@ final class ArchitectureTest {
                 layer(SERVICE_SYNC).mayUse(SERVICE_REVIEW, SERVICE_CONFIG, SERVICE_SHARED),
                 layer(SERVICE_ENCRYPTION).mayUse(SERVICE_LAYOUT, SERVICE_SHARED),
                 layer(SERVICE_REVIEW).mayUse(SERVICE_LAYOUT, SERVICE_CONFIG, SERVICE_SHARED),
+                layer(SERVICE_EFFECT).mayUse(SERVICE_LAYOUT, SERVICE_CONFIG, SERVICE_SHARED),
+                layer(SERVICE_ROLLBACK)
+                        .mayUse(SERVICE_LAYOUT, SERVICE_REVIEW, SERVICE_CONFIG, SERVICE_SHARED),
                 layer(SERVICE_RECOVERY).mayUse(SERVICE_HOLD, SERVICE_REVIEW, SERVICE_CONFIG),
                 layer(SERVICE_NAMING).mayUse(SERVICE_MEMORY, SERVICE_SHARED),
                 layer(SERVICE_LINK)

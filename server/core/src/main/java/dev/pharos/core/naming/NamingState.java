@@ -10,6 +10,8 @@ import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.ExpectedVersion;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.settings.NamingSetting;
+import dev.pharos.core.naming.settings.NamingSettings;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -16,6 +16,7 @@ import dev.pharos.core.model.Invariant;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.Resource;
 import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.settings.NamingSetting;
 import java.util.Collections;
 import java.util.List;
 import java.util.NavigableMap;

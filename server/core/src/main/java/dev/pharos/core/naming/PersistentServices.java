@@ -22,6 +22,7 @@ import dev.pharos.core.naming.PersistentCommand.RemoveService;
 import dev.pharos.core.naming.PersistentCommand.Unpersist;
 import dev.pharos.core.naming.PersistentCommand.UpdateCluster;
 import dev.pharos.core.naming.PersistentCommand.UpdateService;
+import dev.pharos.core.naming.settings.EffectiveNamingSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;

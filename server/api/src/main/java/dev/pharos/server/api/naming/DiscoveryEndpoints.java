@@ -12,7 +12,7 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.InstanceFilter;
-import dev.pharos.core.naming.NamingSetting;
+import dev.pharos.core.naming.settings.NamingSetting;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Param;

@@ -12,7 +12,7 @@ import static dev.pharos.server.api.naming.NamingParams.SERVICE;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
-import dev.pharos.core.naming.NamingSetting;
+import dev.pharos.core.naming.settings.NamingSetting;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Field;

@@ -1,6 +1,6 @@
 package dev.pharos.server.api.naming;
 
-import dev.pharos.core.naming.NamingSettings;
+import dev.pharos.core.naming.settings.NamingSettings;
 import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.http.Route;

@@ -7,9 +7,9 @@ import static dev.pharos.server.api.review.ReviewParams.ID;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Request;
-import dev.pharos.server.service.review.DeliveryService;
-import dev.pharos.server.service.review.DeliveryService.Delivery;
-import dev.pharos.server.service.review.EffectService;
+import dev.pharos.server.service.effect.DeliveryService;
+import dev.pharos.server.service.effect.DeliveryService.Delivery;
+import dev.pharos.server.service.effect.EffectService;
 import dev.pharos.server.service.review.RequestService;
 import java.util.List;
 

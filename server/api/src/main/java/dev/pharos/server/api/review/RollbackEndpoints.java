@@ -15,7 +15,7 @@ import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Param;
 import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.api.http.HttpResponse;
-import dev.pharos.server.service.review.RollbackPlanner;
+import dev.pharos.server.service.rollback.RollbackPlanner;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -8,7 +8,7 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.core.review.ConfigChange;
 import dev.pharos.server.service.config.ConfigName;
 import dev.pharos.server.service.config.PastState;
-import dev.pharos.server.service.review.RollbackPlanner;
+import dev.pharos.server.service.rollback.RollbackPlanner;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

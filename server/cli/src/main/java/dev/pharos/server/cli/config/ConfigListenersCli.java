@@ -12,7 +12,7 @@ import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.Words;
 import dev.pharos.server.service.config.ConfigListener;
-import dev.pharos.server.service.review.DeliveryService.Delivery;
+import dev.pharos.server.service.effect.DeliveryService.Delivery;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -9,7 +9,7 @@ import dev.pharos.server.cli.CliMain;
 import dev.pharos.server.cli.change.DeliveryWait;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.config.CliNode.Result;
-import dev.pharos.server.service.review.DeliveryService.Delivery;
+import dev.pharos.server.service.effect.DeliveryService.Delivery;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;

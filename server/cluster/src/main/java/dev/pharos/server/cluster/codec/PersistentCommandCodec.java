@@ -5,7 +5,6 @@ import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.InstanceCluster;
 import dev.pharos.core.naming.InstanceOverride;
-import dev.pharos.core.naming.NamingSetting;
 import dev.pharos.core.naming.PersistentCommand;
 import dev.pharos.core.naming.PersistentCommand.AdjustOverride;
 import dev.pharos.core.naming.PersistentCommand.ChangeSetting;
@@ -23,6 +22,7 @@ import dev.pharos.core.naming.PersistentCommand.UpdateCluster;
 import dev.pharos.core.naming.PersistentCommand.UpdateService;
 import dev.pharos.core.naming.ServiceDefinition;
 import dev.pharos.core.naming.ServiceDefinition.Selector;
+import dev.pharos.core.naming.settings.NamingSetting;
 import java.util.NavigableMap;
 
 /**

@@ -2,9 +2,9 @@ package dev.pharos.server.service.naming;
 
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
-import dev.pharos.core.naming.NamingSetting;
-import dev.pharos.core.naming.NamingSettings;
 import dev.pharos.core.naming.PersistentCommand.ChangeSetting;
+import dev.pharos.core.naming.settings.NamingSetting;
+import dev.pharos.core.naming.settings.NamingSettings;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.state.NamingStateMachine;
 import java.util.concurrent.CompletionStage;

@@ -89,7 +89,7 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
         return plan(caller, earlier, edits, new FormerVersions(configs, rows));
     }
 
-    List<ConfigChange> plan(
+    public List<ConfigChange> plan(
             Caller caller, List<ConfigChange> earlier, Edits edits, FormerVersions former) {
         SortedMap<ConfigKey, ConfigChange> changes = new TreeMap<>();
         earlier.forEach(change -> changes.put(change.key(), change));
@@ -152,7 +152,7 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
     }
 
     /** Returns the digest of a configuration whose main version is the base of this change. */
-    String digestBefore(ConfigChange change) {
+    public String digestBefore(ConfigChange change) {
         return rules.stateMachine()
                 .view(change.key())
                 .filter(view -> view.formal().map(Version::of).equals(change.before()))
