@@ -69,7 +69,7 @@ record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
         Optional<String> tag = call.text("tag");
         ConfigKey key = key(call.json());
         ConfigReader reader = reader(call, tag);
-        call.client().delayFetched(key);
+        call.client().listening().delayFetched(key);
         Optional<ConfigView.SelectedVersion> found =
                 configs.selectStored(call.caller(), key, reader);
         Holds holds = configs.listeners().holds();
@@ -101,7 +101,7 @@ record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
             return holds.protectsSnapshot(
                     key, application, () -> cache.get().snapshot(key, tenant));
         }
-        return call.client().listensLate()
+        return call.client().listening().listensLate()
                 ? holds.protectsPending(key, application)
                 : CompletableFuture.completedStage(holds.protects(key, () -> application));
     }
@@ -116,7 +116,7 @@ record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
         Holds holds = configs.listeners().holds();
         if (tag.isEmpty()
                 && (!holds.isHeld(key, call.client().md5(key)) || holds.isBypassedBy(found))) {
-            call.client().fetched(key, found);
+            call.client().listening().fetched(key, found);
         }
         int length = found.map(one -> one.content().text().length()).orElse(0);
         if (length <= Payload.SMALL_BYTES / ConfigValidator.JSON_BYTES_MAX) {
@@ -257,7 +257,7 @@ record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
             List<ListenedConfig> named, ConnectedClient client) {
         for (ListenedConfig listening : named) {
             configs.listeners().unwatch(listening.key(), client);
-            client.removeListened(listening.key());
+            client.listening().remove(listening.key());
         }
         return CompletableFuture.completedStage(List.of());
     }
@@ -287,27 +287,29 @@ record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
     private void watch(List<ListenedConfig> listened, RpcCall call) {
         ConnectedClient client = call.client();
         for (ListenedConfig listening : listened) {
-            boolean isNew = client.addListened(listening);
+            boolean isNew = client.listening().add(listening);
             try {
                 configs.listeners().watch(call.caller(), listening.key(), client);
             } catch (FaultException full) {
                 if (isNew) {
-                    client.removeListened(listening.key());
+                    client.listening().remove(listening.key());
                 }
                 throw full;
             }
             if (isNew) {
-                client.listenSession().listens(call.caller(), listening.key(), listening.md5());
+                client.listening()
+                        .session()
+                        .listens(call.caller(), listening.key(), listening.md5());
             }
         }
-        client.hasListened();
+        client.listening().hasListened();
         if (client.isClosed()) {
             configs.listeners().removeChannel(client);
         }
     }
 
     private static Payload changed(RpcCall call, List<ListenedConfig> changed) {
-        call.client().delayAnnounced(changed);
+        call.client().listening().delayAnnounced(changed);
         return RpcResponses.ok(
                 call, json -> json.objects("changedConfigs", changed, ConfigRpc::write));
     }

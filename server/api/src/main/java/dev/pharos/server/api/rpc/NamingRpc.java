@@ -139,7 +139,7 @@ record NamingRpc(
             list = begin(call, service, clusters);
         } else {
             subscriptions.unsubscribe(service, clusters, call.client());
-            call.client().removeSubscription(service, clusters);
+            call.client().subscriptions().remove(service, clusters);
             list = instanceService.query(call.caller(), service, clusters);
         }
         return response(call, service, list, view -> ServiceJson.grpcEnd(view, clusters, false));
@@ -156,7 +156,7 @@ record NamingRpc(
             ServiceName service,
             ServiceList list,
             Function<EncodedValue<ServiceView>, SharedTail> encode) {
-        call.client().answered(list);
+        call.client().subscriptions().answered(list);
         boolean hasMany = RpcResponses.hasMany(list.view());
         if (!hasMany && encode.apply(list.view()).bytes().length <= Payload.SMALL_BYTES) {
             return completedStage(RpcResponses.service(call, list, encode.apply(list.view())));
@@ -164,7 +164,8 @@ record NamingRpc(
         RpcCall bare = call.withoutBody();
         Supplier<Payload> newest =
                 () -> {
-                    ServiceList now = bare.client().answered(instanceService.list(service));
+                    ServiceList now =
+                            bare.client().subscriptions().answered(instanceService.list(service));
                     return RpcResponses.service(bare, now, encode.apply(now.view()));
                 };
         return CompletableFuture.supplyAsync(
@@ -176,13 +177,13 @@ record NamingRpc(
 
     private ServiceList begin(RpcCall call, ServiceName service, String clusters) {
         ConnectedClient client = call.client();
-        if (!client.addSubscription(service, clusters)) {
+        if (!client.subscriptions().add(service, clusters)) {
             return instanceService.list(service);
         }
         try {
             return subscriptions.subscribe(call.caller(), service, clusters, client);
         } catch (FaultException refused) {
-            client.removeSubscription(service, clusters);
+            client.subscriptions().remove(service, clusters);
             throw refused;
         }
     }

@@ -8,17 +8,12 @@ import dev.pharos.server.bootstrap.services.AccountServices;
 import dev.pharos.server.bootstrap.services.NodeServices;
 import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.bootstrap.settings.DirectorySettings;
-import dev.pharos.server.bootstrap.storage.AgreedStore;
 import dev.pharos.server.bootstrap.storage.DurableLog;
-import dev.pharos.server.bootstrap.storage.DurableStorage;
 import dev.pharos.server.cluster.membership.ClusterMaintenance;
 import dev.pharos.server.cluster.membership.ClusterMembership;
 import dev.pharos.server.cluster.membership.StandaloneCluster;
 import dev.pharos.server.cluster.membership.TroubleHandler;
-import dev.pharos.server.cluster.replication.EphemeralReplication;
-import dev.pharos.server.cluster.replication.EphemeralSnapshots;
 import dev.pharos.server.cluster.transport.PeerConnections;
-import dev.pharos.server.folder.DiskCheck;
 import dev.pharos.server.folder.LastBackup;
 import dev.pharos.server.metrics.Meters;
 import dev.pharos.server.metrics.PeerMeter;
@@ -39,10 +34,8 @@ import dev.pharos.server.spi.cluster.FormationControl;
 import dev.pharos.server.spi.cluster.Maintenance;
 import dev.pharos.server.spi.cluster.MemberHealth;
 import dev.pharos.server.spi.finding.Findings;
-import dev.pharos.server.spi.log.MemberLevels;
 import dev.pharos.server.spi.log.NamedRefusals;
 import dev.pharos.server.spi.log.StateMemoryLimits;
-import dev.pharos.server.spi.naming.EphemeralCommandLog;
 import dev.pharos.server.spi.store.NacosAccounts;
 import dev.pharos.server.state.LevelGate;
 import dev.pharos.server.state.StateMachines;
@@ -68,10 +61,7 @@ final class NodeCore {
     private final AdvertisedEndpoints endpoints;
     private final Meters meters;
     private final NodeBuffers buffers = new NodeBuffers();
-    private final PushDispatcher dispatcher;
-    private final StateMachines state;
-    private final LevelGate gate;
-    private final Encryption encryption;
+    private final NodeState stored;
     private final DurableLog log;
     private final NodeServices services;
     private final ClusterView view;
@@ -103,27 +93,12 @@ final class NodeCore {
                         peers.map(PeerConnections::meter).orElseGet(PeerMeter::new));
         peers.map(PeerConnections::messageBudget).ifPresent(buffers::add);
 
-        // The storage is closed after the command log, because applying commands writes to it.
-        DurableStorage storage = components.storageFactory().open();
-        onClose(storage.historyStore()::close);
-        dispatcher = new PushDispatcher(runtime, componentSettings.push(), meters.push());
-        state = storage.stateMachines(runtime, componentSettings.state(), dispatcher);
-
-        // Open the command logs, which put commands in order and deliver them to the state
-        // machines.
+        stored = new NodeState(runtime, settings, components, meters, this::onClose);
+        log = stored.log();
         Optional<ClusterMembership> membership = cluster.map(ClusterRuntime::membership);
-        gate =
-                new LevelGate(
-                        membership.map(ClusterMembership::levels).orElse(MemberLevels.ALONE),
-                        state);
-        membership.ifPresent(members -> members.requireLevel(state.level()::get));
-        membership.ifPresent(members -> state.configs().clock().setPeers(members::peerClocks));
-        encryption = new Encryption(settings, state);
-        log = restoreState(storage).wrapped(gate::guard).wrapped(encryption::inFrontOf);
-        components.ephemeralSnapshot().map(Path::getParent).ifPresent(this::watchDisk);
 
         // Create the services that all client APIs share.
-        var logs = new NodeServices.Logs(ephemeralLog(), log, encryption.keys());
+        var logs = new NodeServices.Logs(stored.ephemeralLog(), log, stored.encryption().keys());
         var memory =
                 new MemoryMonitor(
                         findings,
@@ -136,9 +111,9 @@ final class NodeCore {
                         runtime,
                         componentSettings,
                         logs,
-                        dispatcher,
+                        stored.dispatcher(),
                         memory,
-                        gate,
+                        stored.gate(),
                         components.hasher());
         new DirectorySettings(settings).apply(services.accounts().logins(), findings);
         log.tables().map(DurableLog.Tables::accounts).ifPresent(this::syncAccounts);
@@ -160,60 +135,6 @@ final class NodeCore {
                                         log.member().raft()));
     }
 
-    /**
-     * Restores the data that the node had before it last stopped. Durable data is restored first,
-     * then ephemeral instances.
-     */
-    private DurableLog restoreState(DurableStorage storage) throws IOException {
-        cluster.ifPresent(one -> state.naming().replica().joinCluster(one.incarnation()));
-        state.announceChanges(false);
-        DurableLog started = storage.start(runtime, state, meters.log());
-        DurableLog guarded =
-                cluster.map(one -> new AgreedStore(one).guard(started, state.configs()))
-                        .orElse(started);
-        onClose(guarded.commands()::close);
-        if (components.ephemeralSnapshot().isPresent()) {
-            Path file = components.ephemeralSnapshot().get();
-            onClose(EphemeralSnapshots.start(runtime, file, state.naming().replica())::close);
-        }
-        state.announceChanges(true);
-        return guarded;
-    }
-
-    private void watchDisk(Path folder) {
-        var check =
-                new DiskCheck(
-                        folder,
-                        meters.log().writes(),
-                        log.member().refusal(),
-                        log.member().health());
-        onClose(check.watch(runtime, findings)::close);
-    }
-
-    /**
-     * Returns the command log that receives the changes of ephemeral instances. In a cluster, this
-     * method first fetches the ephemeral instances from all reachable peers.
-     */
-    private EphemeralCommandLog ephemeralLog() {
-        EphemeralCommandLog local = state.naming()::submit;
-        if (cluster.isEmpty()) {
-            return local;
-        }
-        var dependencies =
-                new EphemeralReplication.Dependencies(
-                        local,
-                        state.naming().replica(),
-                        cluster.get().network(),
-                        cluster.get().view(),
-                        cluster.get().membership()::levelOf);
-        EphemeralReplication replication =
-                EphemeralReplication.start(runtime, componentSettings.replication(), dependencies)
-                        .toCompletableFuture()
-                        .join();
-        onClose(replication::close);
-        return replication.log();
-    }
-
     private void syncAccounts(NacosAccounts tables) {
         AccountServices own = services.accounts();
         own.accounts().awaitNacosAccounts(true);
@@ -229,7 +150,7 @@ final class NodeCore {
         var sources = new TroubleHandler.Sources(log.refusal(), health, log.member().raft());
         TroubleHandler handler = TroubleHandler.start(runtime, cluster.get().membership(), sources);
         onClose(handler::close);
-        state.refuseOutdatedReadsWhile(() -> handler.unreadyReason().isPresent());
+        state().refuseOutdatedReadsWhile(() -> handler.unreadyReason().isPresent());
         return Optional.of(handler);
     }
 
@@ -274,19 +195,19 @@ final class NodeCore {
     }
 
     PushDispatcher dispatcher() {
-        return dispatcher;
+        return stored.dispatcher();
     }
 
     StateMachines state() {
-        return state;
+        return stored.machines();
     }
 
     LevelGate gate() {
-        return gate;
+        return stored.gate();
     }
 
     Encryption encryption() {
-        return encryption;
+        return stored.encryption();
     }
 
     DurableLog log() {
@@ -294,7 +215,7 @@ final class NodeCore {
     }
 
     ServicesByAddress servicesByAddress() {
-        return new ServicesByAddress(services.accounts().access(), state.naming());
+        return new ServicesByAddress(services.accounts().access(), state().naming());
     }
 
     LastBackup lastBackup() {

@@ -1,16 +1,15 @@
 package dev.pharos.server.service.effect;
 
-import static dev.pharos.server.service.review.Fleet.CALLER;
-import static dev.pharos.server.service.review.Fleet.KEY;
+import static dev.pharos.server.service.effect.Fleet.CALLER;
+import static dev.pharos.server.service.effect.Fleet.KEY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.server.service.config.edit.ConfigEdit;
 import dev.pharos.server.service.config.listen.ListenSession;
 import dev.pharos.server.service.config.listen.ListenSession.Ending;
-import dev.pharos.server.service.effect.EffectService;
 import dev.pharos.server.service.effect.EffectService.Departure;
-import dev.pharos.server.service.review.Fleet.App;
+import dev.pharos.server.service.effect.Fleet.App;
 import dev.pharos.server.spi.client.ListenPeriod;
 import dev.pharos.server.spi.client.Subscriber;
 import dev.pharos.server.spi.finding.Findings.Finding;

@@ -31,8 +31,6 @@ import dev.pharos.server.service.config.edit.EditRules;
 import dev.pharos.server.service.config.edit.WriteGuard;
 import dev.pharos.server.service.config.listen.ListenLog;
 import dev.pharos.server.service.config.listen.ListenSession;
-import dev.pharos.server.service.effect.EffectService;
-import dev.pharos.server.service.effect.LostReceiversCheck;
 import dev.pharos.server.service.layout.Layouts;
 import dev.pharos.server.service.memory.MemoryMonitor;
 import dev.pharos.server.spi.Caller;
