@@ -19,7 +19,9 @@ export function RemoveUnconfirmed({ place }: { place?: ServiceKey }) {
     if (silentNodes.length === 0) return;
     modal.warning({
       title: t('Removed {count} unconfirmed {count:instance|instances}', { count: removed }),
-      content: t('These nodes did not answer, so they may still list unconfirmed instances: {nodes}', { nodes: silentNodes.join(', ') }),
+      content: t('These nodes did not answer, so they may still list unconfirmed instances: {nodes}', {
+        nodes: silentNodes.join(', '),
+      }),
     });
   };
   const ask = () =>

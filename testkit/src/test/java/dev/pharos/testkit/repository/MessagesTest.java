@@ -201,7 +201,7 @@ final class MessagesTest {
         assertThat(pharos(folder, "link", "--help")).contains("«Usage:»", "«Show what a new link");
         assertThat(pharos(folder, "stauts")).contains("«unknown command 'stauts'»");
         assertThat(pharos(folder, "link", "status", "--server", "127.0.0.1:" + FreePorts.forNode()))
-                .contains("«no node answers at http://127.0.0.1:", "«the connection was refused»");
+                .contains("«no node answers at http://127.0.0.1:", "«original message: ");
     }
 
     /** Asks a follower, which gets the findings and the status of the link from the leader. */

@@ -1,12 +1,12 @@
 package dev.pharos.server.healthcheck;
 
 import dev.pharos.core.model.ServiceName;
-import dev.pharos.core.naming.HealthCheckState;
-import dev.pharos.core.naming.HealthCheckState.Result;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.InstanceCluster;
 import dev.pharos.core.naming.PersistentCommand.MarkHealth;
 import dev.pharos.core.naming.ServiceView;
+import dev.pharos.core.naming.health.HealthCheckState;
+import dev.pharos.core.naming.health.HealthCheckState.Result;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.RepeatingTimer;
 import dev.pharos.server.spi.client.EncodedValue;

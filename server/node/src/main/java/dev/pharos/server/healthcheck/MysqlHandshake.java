@@ -2,7 +2,7 @@ package dev.pharos.server.healthcheck;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.pharos.core.naming.HealthCheckState.Result;
+import dev.pharos.core.naming.health.HealthCheckState.Result;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;

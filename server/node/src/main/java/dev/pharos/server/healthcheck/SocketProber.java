@@ -2,8 +2,8 @@ package dev.pharos.server.healthcheck;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.pharos.core.naming.HealthCheckState.Result;
 import dev.pharos.core.naming.InstanceCluster;
+import dev.pharos.core.naming.health.HealthCheckState.Result;
 import dev.pharos.server.spi.AllowedNetworks;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.naming.Prober;

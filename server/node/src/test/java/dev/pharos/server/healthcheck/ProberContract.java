@@ -2,8 +2,8 @@ package dev.pharos.server.healthcheck;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pharos.core.naming.HealthCheckState.Result;
 import dev.pharos.core.naming.InstanceCluster;
+import dev.pharos.core.naming.health.HealthCheckState.Result;
 import dev.pharos.server.fixtures.StageAwait;
 import dev.pharos.server.runtime.SystemRuntime;
 import dev.pharos.server.spi.AllowedNetworks;

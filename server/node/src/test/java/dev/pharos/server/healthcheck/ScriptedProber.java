@@ -1,7 +1,7 @@
 package dev.pharos.server.healthcheck;
 
-import dev.pharos.core.naming.HealthCheckState.Result;
 import dev.pharos.core.naming.InstanceCluster;
+import dev.pharos.core.naming.health.HealthCheckState.Result;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.naming.Prober;
 import java.time.Duration;

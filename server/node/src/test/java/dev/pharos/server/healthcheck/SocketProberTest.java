@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.pharos.core.naming.HealthCheckState.Result;
 import dev.pharos.core.naming.InstanceCluster;
+import dev.pharos.core.naming.health.HealthCheckState.Result;
 import dev.pharos.server.runtime.SystemRuntime;
 import dev.pharos.server.spi.AllowedNetworks;
 import dev.pharos.server.spi.naming.Prober;

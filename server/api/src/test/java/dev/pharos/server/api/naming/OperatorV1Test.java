@@ -2,8 +2,8 @@ package dev.pharos.server.api.naming;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pharos.core.naming.HealthCheckState;
 import dev.pharos.core.naming.PersistentCommand.ChangeSetting;
+import dev.pharos.core.naming.health.HealthCheckState;
 import dev.pharos.core.naming.settings.NamingSetting;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;

@@ -1,7 +1,7 @@
 package dev.pharos.server.cluster.query;
 
-import dev.pharos.core.naming.HealthCheckState;
 import dev.pharos.core.naming.UnconfirmedInstance;
+import dev.pharos.core.naming.health.HealthCheckState;
 import dev.pharos.server.cluster.codec.Fields;
 import dev.pharos.server.cluster.codec.Format;
 import dev.pharos.server.cluster.codec.Formats;

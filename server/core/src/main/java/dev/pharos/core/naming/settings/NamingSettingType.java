@@ -1,7 +1,7 @@
 package dev.pharos.core.naming.settings;
 
 import dev.pharos.core.model.Phrase;
-import dev.pharos.core.naming.HealthCheckState;
+import dev.pharos.core.naming.health.HealthCheckState;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

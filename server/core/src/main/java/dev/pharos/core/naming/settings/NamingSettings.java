@@ -1,6 +1,6 @@
 package dev.pharos.core.naming.settings;
 
-import dev.pharos.core.naming.HealthCheckState;
+import dev.pharos.core.naming.health.HealthCheckState;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;

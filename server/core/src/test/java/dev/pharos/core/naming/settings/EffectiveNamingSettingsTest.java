@@ -2,7 +2,7 @@ package dev.pharos.core.naming.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pharos.core.naming.HealthCheckState;
+import dev.pharos.core.naming.health.HealthCheckState;
 import org.junit.jupiter.api.Test;
 
 final class EffectiveNamingSettingsTest {

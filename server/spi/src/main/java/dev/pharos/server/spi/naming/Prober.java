@@ -1,7 +1,7 @@
 package dev.pharos.server.spi.naming;
 
-import dev.pharos.core.naming.HealthCheckState;
 import dev.pharos.core.naming.InstanceCluster;
+import dev.pharos.core.naming.health.HealthCheckState;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 

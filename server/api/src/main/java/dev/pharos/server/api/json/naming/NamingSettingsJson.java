@@ -2,7 +2,7 @@ package dev.pharos.server.api.json.naming;
 
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
-import dev.pharos.core.naming.HealthCheckState;
+import dev.pharos.core.naming.health.HealthCheckState;
 import dev.pharos.core.naming.settings.NamingSetting;
 import dev.pharos.core.naming.settings.NamingSettings;
 import dev.pharos.server.api.json.InvalidJsonException;

@@ -1,9 +1,9 @@
-package dev.pharos.core.naming;
+package dev.pharos.core.naming.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pharos.core.naming.HealthCheckState.IntervalBounds;
-import dev.pharos.core.naming.HealthCheckState.Result;
+import dev.pharos.core.naming.health.HealthCheckState.IntervalBounds;
+import dev.pharos.core.naming.health.HealthCheckState.Result;
 import org.junit.jupiter.api.Test;
 
 final class HealthCheckStateTest {
