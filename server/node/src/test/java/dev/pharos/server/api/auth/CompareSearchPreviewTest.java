@@ -1,5 +1,10 @@
 package dev.pharos.server.api.auth;
 
+import java.util.Collections;
+import java.util.concurrent.Future;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -159,6 +164,25 @@ final class CompareSearchPreviewTest {
             assertThat(rows(preview, remarks, "itemName", "reason"))
                     .hasSize(1)
                     .isEqualTo(rows(report, remarks, "itemName", "reason"));
+        }
+    }
+
+    @Test
+    void simultaneousImportsOfOnePreviewWriteAllOrNothing() throws Exception {
+        post("/v3/console/core/namespace", "namespaceName=n&customNamespaceId=twice");
+        byte[] zip = zip(IntStream.range(0, 30).mapToObj(i -> "G/" + i).toArray(String[]::new));
+        String query = "?namespaceId=twice&policy=OVERWRITE";
+        String digest = upload(admin, OPS + "import/preview" + query, zip).text("digest", "");
+        Callable<String> confirm =
+                () -> node.upload(admin, "/v3/console/ops/config/import" + query + "&expectedDigest=" + digest, zip).body();
+
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            assertThat(threads.invokeAll(Collections.nCopies(4, confirm)))
+                    .map(Future::resultNow)
+                    .filteredOn(answer -> !answer.contains("nothing was written"))
+                    .singleElement()
+                    .asString()
+                    .contains("\"succCount\":30");
         }
     }
 

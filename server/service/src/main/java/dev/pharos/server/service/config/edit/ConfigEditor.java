@@ -82,10 +82,7 @@ public record ConfigEditor(NodeRuntime runtime, ConfigLog log, EditRules rules, 
      * condition is not met. If the caller expects a version, it must be the version of the edited
      * configurations.
      *
-     * <p>The write is atomic only if all members are known to have feature level 3. Otherwise the
-     * edits are written one by one, in the given order, and a failure leaves the earlier edits in
-     * place. The conditions of {@link Keep} and {@link Remove} may then be ignored. So order the
-     * edits in a way that makes it safe to stop after each edit.
+     * <p>The write is atomic.
      */
     public CompletionStage<Void> write(Caller caller, List<ConfigEdit> edits, Options options) {
         if (edits.isEmpty()) {
@@ -110,8 +107,7 @@ public record ConfigEditor(NodeRuntime runtime, ConfigLog log, EditRules rules, 
 
     /**
      * Writes edits, even in a protected namespace. The calling service must have validated the
-     * edits and checked that they are approved. The edits of a change request are always written
-     * atomically, because a cluster that has a change request has feature level 3.
+     * edits and checked that they are approved.
      *
      * @param publication the number that identifies this attempt to publish a change request, or 0
      *     for all other edits
@@ -259,9 +255,10 @@ public record ConfigEditor(NodeRuntime runtime, ConfigLog log, EditRules rules, 
         // All steps get one time, so that a rollback to any time never splits the set.
         long now = now();
         for (Resolved edit : edits) {
-            // A condition that checks only the md5 goes into the change set's map "md5s".
+            // The map "md5s" takes each condition that checks only the md5 of a main version.
+            boolean isGray = edit instanceof Replace replace && replace.gray().isPresent();
             Optional<Expected> own =
-                    edit.expected().filter(expected -> expected.metadataDigest().isPresent());
+                    edit.expected().filter(expected -> isGray || expected.metadataDigest().isPresent());
             if (own.isEmpty()) {
                 edit.expected().ifPresent(expected -> md5s.put(edit.key(), expected.md5()));
             }

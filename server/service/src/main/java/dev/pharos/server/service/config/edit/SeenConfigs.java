@@ -1,5 +1,6 @@
 package dev.pharos.server.service.config.edit;
 
+import java.util.stream.Stream;
 import dev.pharos.core.config.ConfigCommand.Expected;
 import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.model.ConfigKey;
@@ -45,7 +46,16 @@ final class SeenConfigs {
                         .map(ConfigView::digestOf)
                         .collect(Collectors.joining(",")),
                 ConfigKey.briefPhrase(List.copyOf(seen.views.keySet())));
-        return edits.stream().map(seen::conditional).toList();
+        return edits.stream().flatMap(seen::withConditions).toList();
+    }
+
+    /** A gray release also depends on the main version, which its promotion will replace. */
+    private Stream<ConfigEdit> withConditions(ConfigEdit edit) {
+        if (edit instanceof Replace replace && replace.gray().isPresent()) {
+            Expected main = new Expected(sameMain(edit.key()).md5(), true);
+            return Stream.of(conditional(edit), new Keep(edit.key(), Optional.of(main)));
+        }
+        return Stream.of(conditional(edit));
     }
 
     private ConfigEdit conditional(ConfigEdit edit) {

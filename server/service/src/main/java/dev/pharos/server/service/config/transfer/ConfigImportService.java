@@ -38,6 +38,10 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
     /** The number of configurations that are published concurrently. */
     private static final int BATCH = 64;
 
+    // A confirmed preview within these limits is written atomically.
+    private static final int ATOMIC_EDITS_MAX = 1_000;
+    private static final int ATOMIC_CHARACTERS_MAX = 2_000_000;
+
     private static final Phrase STOPPED =
             new Phrase("the import stopped before it reached this configuration");
     private static final Phrase EXISTS = new Phrase("it exists already");
@@ -156,11 +160,12 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
      */
     public Report store(Caller caller, Target target, List<Entry> entries, Progress progress) {
         List<ImportStep> steps = choose(caller, target, entries);
-        Import run =
-                new Import(
-                        caller,
-                        target,
-                        caller.expected().isAny() ? Map.of() : plan(caller, target, steps).seen());
+        Plan plan = caller.expected().isAny() ? Plan.EMPTY : plan(caller, target, steps);
+        Import run = new Import(caller, target, plan.seen());
+        if (fitsOneWrite(plan)) {
+            run.publishAtomically(plan.steps());
+            return run.report();
+        }
         List<Patch> wanted = new ArrayList<>();
         for (ImportStep step : steps) {
             step.edit().ifPresentOrElse(wanted::add, () -> run.reportLeftOut(step));
@@ -179,6 +184,12 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
             written += batch.stream().mapToInt(List::size).sum();
         }
         return run.report();
+    }
+
+    private static boolean fitsOneWrite(Plan plan) {
+        List<Patch> edits = plan.steps().stream().flatMap(step -> step.edit().stream()).toList();
+        long length = edits.stream().mapToLong(edit -> edit.text().orElse("").length()).sum();
+        return !edits.isEmpty() && edits.size() <= ATOMIC_EDITS_MAX && length <= ATOMIC_CHARACTERS_MAX;
     }
 
     /**
@@ -370,6 +381,18 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
             boolean isSkipped = step.action() == Action.SKIP || step.action() == Action.UNREACHED;
             ConfigKey key = step.name().in(target.namespace());
             (isSkipped ? skipped : failed).add(new NotStored(key, step.reason().orElseThrow()));
+        }
+
+        /** Writes the edits of a preview, or throws if any of them fails. */
+        void publishAtomically(List<ImportStep> steps) {
+            StageFailures.await(write(steps.stream().flatMap(step -> step.edit().stream()).toList()));
+            for (ImportStep step : steps) {
+                if (step.edit().isPresent() || step.action() == Action.UNCHANGED) {
+                    stored++;
+                } else {
+                    reportLeftOut(step);
+                }
+            }
         }
 
         /** Writes single configurations concurrently, and then the larger units one by one. */
