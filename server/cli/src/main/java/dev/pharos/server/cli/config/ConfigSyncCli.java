@@ -1,5 +1,6 @@
 package dev.pharos.server.cli.config;
 
+import java.util.stream.Collectors;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
@@ -67,6 +68,9 @@ import picocli.CommandLine.Parameters;
             "3 the node does not answer."
         })
 final class ConfigSyncCli implements Callable<Integer> {
+
+    /** The remedy for more drifted configurations than this has a pattern instead of their names. */
+    private static final int NAMES_MAX = 10;
 
     private static final Phrase DRIFTED =
             new Phrase("changed on the node since the last sync, or never synced: {name}");
@@ -186,8 +190,13 @@ final class ConfigSyncCli implements Callable<Integer> {
         plan.print(command, isBrief);
         showGrays(new GrayWarnings(command), folder.namespace(), plan);
         Consumer<JsonWriter> shown = json -> plan.write(json.texts("drift", names(drift)), isBrief);
-        Optional<Phrase> obstacle =
-                plan.obstacle(apply.force(), removalsMax).or(() -> refusal(drift));
+        Optional<Phrase> obstacle = plan.obstacle(apply.force(), removalsMax);
+        if (obstacle.isEmpty() && !drift.isEmpty()) {
+            obstacle = Optional.of(refusal(drift));
+            if (!apply.onlyShows() && contradictsFolder(plan, last)) {
+                withdrawRequest(last);
+            }
+        }
         if (obstacle.isPresent()) {
             command.result(shown);
             throw new PhrasedException(
@@ -218,17 +227,18 @@ final class ConfigSyncCli implements Callable<Integer> {
         return drift.isEmpty() ? 0 : ExitCodes.NEGATIVE;
     }
 
-    private Optional<Phrase> refusal(List<ConfigKey> drift) {
+    private Phrase refusal(List<ConfigKey> drift) {
         drift.forEach(key -> command.note(describeDrift(key)));
-        return drift.stream()
-                .findFirst()
-                .map(
-                        first ->
-                                new Phrase(
-                                                "the sync could undo changes on the node; see above (copy"
-                                                        + " each change that must stay into the folder, and then"
-                                                        + " add --overwrite {name})")
-                                        .with("name", Words.quoted(Words.name(first))));
+        List<String> patterns = drift.size() <= NAMES_MAX ? names(drift) : List.of("*");
+        return new Phrase("the sync could undo changes on the node; see above (copy each change"
+                + " that must stay into the folder, and then add {options})")
+                .with("options", patterns.stream().map(one -> "--overwrite " + Words.quoted(one)).collect(Collectors.joining(" ")));
+    }
+
+    private boolean contradictsFolder(SyncPlan plan, LastSync last) throws IOException {
+        return earlierRequest(last)
+                .filter(earlier -> new SyncRequest(earlier, plan, matching(excluded).negate()).contradictsFolder())
+                .isPresent();
     }
 
     private int make(
@@ -251,9 +261,7 @@ final class ConfigSyncCli implements Callable<Integer> {
         }
         Optional<RequestSummary> made =
                 apply.submit(command, last.namespace(), plan.edits(), forced, note);
-        if (apply.applies()) {
-            withdrawRequest(last);
-        }
+        withdrawRequest(last);
         record(plan, last, apply.applies() ? 0 : made.orElseThrow().id());
         return apply.report(command, made, shown);
     }
@@ -284,8 +292,8 @@ final class ConfigSyncCli implements Callable<Integer> {
                         ? new Phrase(
                                 "withdrew request {id} of the last sync, because it is outdated")
                         : new Phrase(
-                                "pharos: warning: request {id} of the last sync is outdated, but"
-                                        + " still open; ask its author to withdraw it");
+                                "pharos: warning: request {id} of the last sync is outdated, but still"
+ + " open; ask its author or an administrator to withdraw it");
         command.note(message.with("id", summary.id()));
     }
 
@@ -319,6 +327,9 @@ final class ConfigSyncCli implements Callable<Integer> {
         command.line(
                 new Phrase("revised request {id} of the last sync; it needs a new review")
                         .with("id", revised.id()));
+        if (summary.gray().isPresent()) {
+            command.note(new Phrase("the revision has ended the gray release of request {id}").with("id", revised.id()));
+        }
         return Optional.of(revised);
     }
 

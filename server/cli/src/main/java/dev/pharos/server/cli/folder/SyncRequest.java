@@ -20,26 +20,23 @@ import java.util.stream.Stream;
 public record SyncRequest(RequestDetail earlier, SyncPlan plan, Predicate<ConfigKey> isSelected) {
     /** Returns whether the request proposes exactly the planned changes, and can be published. */
     public boolean isCurrent() {
-        Map<ConfigKey, String> proposed =
-                earlier.changes().stream()
-                        .filter(one -> isSelected.test(key(one)))
-                        .collect(
-                                Collectors.toMap(
-                                        this::key,
-                                        one ->
-                                                one.after()
-                                                        .map(ChangedVersion::md5)
-                                                        .orElse(ConfigContent.NO_MD5)));
-        Map<ConfigKey, String> planned =
-                plan.differences().stream()
-                        .collect(
-                                Collectors.toMap(
-                                        SyncPlan.Difference::key,
-                                        one ->
-                                                one.after()
-                                                        .map(ConfigContent::md5)
-                                                        .orElse(ConfigContent.NO_MD5)));
-        return proposed.equals(planned) && !earlier.summary().outdated();
+        return proposed().equals(planned()) && !earlier.summary().outdated();
+    }
+
+    /** Returns whether the request proposes a change that the folder no longer has. */
+    public boolean contradictsFolder() {
+        return !planned().entrySet().containsAll(proposed().entrySet());
+    }
+
+    private Map<ConfigKey, String> proposed() {
+        return earlier.changes().stream()
+                .filter(one -> isSelected.test(key(one)))
+                .collect(Collectors.toMap(this::key, one -> one.after().map(ChangedVersion::md5).orElse(ConfigContent.NO_MD5)));
+    }
+
+    private Map<ConfigKey, String> planned() {
+        return plan.differences().stream()
+                .collect(Collectors.toMap(SyncPlan.Difference::key, one -> one.after().map(ConfigContent::md5).orElse(ConfigContent.NO_MD5)));
     }
 
     /** Returns the edits that make the request propose the planned changes. */

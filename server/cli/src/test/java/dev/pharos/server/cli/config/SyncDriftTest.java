@@ -123,6 +123,32 @@ final class SyncDriftTest {
     }
 
     @Test
+    void driftInOtherFilesKeepsNoRevertedRequestOpen() throws IOException {
+        at.publish("mixed", "g", "b", "1");
+        at.publish("mixed", "g", "c", "1");
+        Path root = pulled("mixed");
+        Files.writeString(root.resolve("g/a"), "wrong");
+        String id = request(root);
+        at.publish("mixed", "g", "b", "repaired");
+        at.publish("mixed", "g", "c", "repaired");
+        assertThat(sync(root, "--request Git").exits(2).err()).doesNotContain("withdrew");
+
+        Files.writeString(root.resolve("g/a"), "pulled");
+        assertThat(sync(root, "--request Git").exits(2).err())
+                .contains("withdrew request " + id, "--overwrite g/b --overwrite g/c");
+    }
+
+    @Test
+    void aRequestOfAnotherAuthorIsNamedWhenItIsOutdated() throws IOException {
+        Path root = pulled("handover");
+        Files.writeString(root.resolve("g/a"), "first");
+        String id = request(root);
+        Files.writeString(root.resolve("g/a"), "second");
+
+        assertThat(at.as("bob", "config sync % --request Git", root).exits(0).err()).contains("request " + id + " of the last sync");
+    }
+
+    @Test
     void anOldPullDoesNotCountAgainAfterARevert() throws IOException {
         Path root = pulled("again");
         sync(root, "--apply").exits(0);
