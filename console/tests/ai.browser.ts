@@ -173,7 +173,7 @@ test('keeps the stored addresses of an agent, and notices a concurrent edit', as
   const card = { ...(await data<object>('GET', A2A, key)), provider: { organization: 'Port' } };
   await data('PUT', A2A, { namespaceId, agentCard: JSON.stringify(card) });
   await answer(page, 'Save');
-  await page.getByText('Nothing was saved').first().waitFor();
+  await page.getByText('Nothing was saved').filter({ visible: true }).waitFor();
   await answer(page, 'Close');
   await finish(page, 'Cancel');
   await button(page, 'New version').click();

@@ -99,7 +99,19 @@ export const SERVICE_RACES: Races = {
         await field(page, 'Port').fill('80');
       },
       press: 'Create',
-      sees: ['This service already has an instance at this address.'],
+      sees: ['A cluster of this service already has an instance at this address.'],
+    },
+    {
+      name: 'two new instances with different health checks',
+      setUp: empty,
+      open: async (page, who) => {
+        await button(page, 'Add a persistent instance').click();
+        await field(page, 'Host or IP').fill(who === 'user' ? '127.0.9.1' : '127.0.9.2');
+        await field(page, 'Port').fill('80');
+        if (who !== 'user') await choose(page, 'Health check', 'HTTP');
+      },
+      press: 'Create',
+      sees: [REFUSED, 'type: HTTP'],
     },
   ],
   'pages/services/ClusterSection.tsx': [

@@ -49,6 +49,14 @@ export function InstanceHealth({ instance, lost }: Props) {
       </>
     );
   }
+  if (!instance.ephemeral && healthy && !instance.lastCheck && check === 'ALIVE') {
+    return (
+      <>
+        <Badge className="instance" status="default" text={address} />
+        <div className="muted">{t('Not checked yet')}</div>
+      </>
+    );
+  }
   const listed = lost || instance.unconfirmedCopy ? 'warning' : 'success';
   return (
     <>

@@ -67,7 +67,7 @@ export function NewInstanceDialog({ service, onClose }: { service: ServiceDetail
             unusedRule(
               isUsedAt(String(form.getFieldValue('ip')).trim()),
               t,
-              'This service already has an instance at this address.',
+              'A cluster of this service already has an instance at this address.',
             ),
         ]}
       />
