@@ -1,6 +1,5 @@
 package dev.pharos.server.cli.config;
 
-import java.util.stream.Collectors;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
@@ -36,6 +35,7 @@ import java.util.SortedMap;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -69,7 +69,9 @@ import picocli.CommandLine.Parameters;
         })
 final class ConfigSyncCli implements Callable<Integer> {
 
-    /** The remedy for more drifted configurations than this has a pattern instead of their names. */
+    /**
+     * The remedy for more drifted configurations than this has a pattern instead of their names.
+     */
     private static final int NAMES_MAX = 10;
 
     private static final Phrase DRIFTED =
@@ -230,14 +232,22 @@ final class ConfigSyncCli implements Callable<Integer> {
     private Phrase refusal(List<ConfigKey> drift) {
         drift.forEach(key -> command.note(describeDrift(key)));
         List<String> patterns = drift.size() <= NAMES_MAX ? names(drift) : List.of("*");
-        return new Phrase("the sync could undo changes on the node; see above (copy each change"
-                + " that must stay into the folder, and then add {options})")
-                .with("options", patterns.stream().map(one -> "--overwrite " + Words.quoted(one)).collect(Collectors.joining(" ")));
+        return new Phrase(
+                        "the sync could undo changes on the node; see above (copy each change"
+                                + " that must stay into the folder, and then add {options})")
+                .with(
+                        "options",
+                        patterns.stream()
+                                .map(one -> "--overwrite " + Words.quoted(one))
+                                .collect(Collectors.joining(" ")));
     }
 
     private boolean contradictsFolder(SyncPlan plan, LastSync last) throws IOException {
         return earlierRequest(last)
-                .filter(earlier -> new SyncRequest(earlier, plan, matching(excluded).negate()).contradictsFolder())
+                .filter(
+                        earlier ->
+                                new SyncRequest(earlier, plan, matching(excluded).negate())
+                                        .contradictsFolder())
                 .isPresent();
     }
 
@@ -293,7 +303,7 @@ final class ConfigSyncCli implements Callable<Integer> {
                                 "withdrew request {id} of the last sync, because it is outdated")
                         : new Phrase(
                                 "pharos: warning: request {id} of the last sync is outdated, but still"
- + " open; ask its author or an administrator to withdraw it");
+                                        + " open; ask its author or an administrator to withdraw it");
         command.note(message.with("id", summary.id()));
     }
 
@@ -328,7 +338,9 @@ final class ConfigSyncCli implements Callable<Integer> {
                 new Phrase("revised request {id} of the last sync; it needs a new review")
                         .with("id", revised.id()));
         if (summary.gray().isPresent()) {
-            command.note(new Phrase("the revision has ended the gray release of request {id}").with("id", revised.id()));
+            command.note(
+                    new Phrase("the revision has ended the gray release of request {id}")
+                            .with("id", revised.id()));
         }
         return Optional.of(revised);
     }

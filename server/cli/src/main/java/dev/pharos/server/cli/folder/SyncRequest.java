@@ -31,12 +31,24 @@ public record SyncRequest(RequestDetail earlier, SyncPlan plan, Predicate<Config
     private Map<ConfigKey, String> proposed() {
         return earlier.changes().stream()
                 .filter(one -> isSelected.test(key(one)))
-                .collect(Collectors.toMap(this::key, one -> one.after().map(ChangedVersion::md5).orElse(ConfigContent.NO_MD5)));
+                .collect(
+                        Collectors.toMap(
+                                this::key,
+                                one ->
+                                        one.after()
+                                                .map(ChangedVersion::md5)
+                                                .orElse(ConfigContent.NO_MD5)));
     }
 
     private Map<ConfigKey, String> planned() {
         return plan.differences().stream()
-                .collect(Collectors.toMap(SyncPlan.Difference::key, one -> one.after().map(ConfigContent::md5).orElse(ConfigContent.NO_MD5)));
+                .collect(
+                        Collectors.toMap(
+                                SyncPlan.Difference::key,
+                                one ->
+                                        one.after()
+                                                .map(ConfigContent::md5)
+                                                .orElse(ConfigContent.NO_MD5)));
     }
 
     /** Returns the edits that make the request propose the planned changes. */

@@ -145,7 +145,8 @@ final class SyncDriftTest {
         String id = request(root);
         Files.writeString(root.resolve("g/a"), "second");
 
-        assertThat(at.as("bob", "config sync % --request Git", root).exits(0).err()).contains("request " + id + " of the last sync");
+        assertThat(at.as("bob", "config sync % --request Git", root).exits(0).err())
+                .contains("request " + id + " of the last sync");
     }
 
     @Test

@@ -1,10 +1,5 @@
 package dev.pharos.server.api.auth;
 
-import java.util.Collections;
-import java.util.concurrent.Future;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Callable;
-import java.util.stream.IntStream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,7 +11,12 @@ import java.io.ByteArrayOutputStream;
 import java.net.URLEncoder;
 import java.net.http.HttpResponse;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterAll;
@@ -174,7 +174,15 @@ final class CompareSearchPreviewTest {
         String query = "?namespaceId=twice&policy=OVERWRITE";
         String digest = upload(admin, OPS + "import/preview" + query, zip).text("digest", "");
         Callable<String> confirm =
-                () -> node.upload(admin, "/v3/console/ops/config/import" + query + "&expectedDigest=" + digest, zip).body();
+                () ->
+                        node.upload(
+                                        admin,
+                                        "/v3/console/ops/config/import"
+                                                + query
+                                                + "&expectedDigest="
+                                                + digest,
+                                        zip)
+                                .body();
 
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             assertThat(threads.invokeAll(Collections.nCopies(4, confirm)))

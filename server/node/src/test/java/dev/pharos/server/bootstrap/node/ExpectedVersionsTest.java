@@ -47,7 +47,9 @@ final class ExpectedVersionsTest {
         }
     }
 
-    /** Otherwise the promotion of the gray release would undo a change that its author never saw. */
+    /**
+     * Otherwise the promotion of the gray release would undo a change that its author never saw.
+     */
     @Test
     void noGrayReleaseBeginsAfterASimultaneousPublication() throws Exception {
         try (RunningNode node = new RunningNode(Settings.standard())) {
@@ -55,15 +57,23 @@ final class ExpectedVersionsTest {
             for (int round = 0; round < 20; round++) {
                 node.publish("G", "a" + round, "1");
                 String query = "?groupName=G&dataId=a" + round + "&accessToken=" + admin;
-                String seen = query + "&expectedDigest=" + read(node, OPS + "/config" + query).text("digest", "");
+                String seen =
+                        query
+                                + "&expectedDigest="
+                                + read(node, OPS + "/config" + query).text("digest", "");
                 var main = node.askAsync("PATCH", OPS + "/config" + seen, "content=fix");
                 var gray = node.askAsync("PUT", OPS + "/config/gray" + seen, "content=2&percent=5");
                 if (main.join().statusCode() == 200 && gray.join().statusCode() == 200) {
-                    assertThat(read(node, OPS + "/config/versions" + query).objects("pageItems").getFirst().json())
+                    assertThat(
+                                    read(node, OPS + "/config/versions" + query)
+                                            .objects("pageItems")
+                                            .getFirst()
+                                            .json())
                             .as("the newest version")
                             .doesNotContain("beta");
                 }
-                assertThat(List.of(main.join().statusCode(), gray.join().statusCode())).contains(200);
+                assertThat(List.of(main.join().statusCode(), gray.join().statusCode()))
+                        .contains(200);
             }
         }
     }

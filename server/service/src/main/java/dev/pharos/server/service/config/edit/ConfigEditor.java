@@ -258,7 +258,8 @@ public record ConfigEditor(NodeRuntime runtime, ConfigLog log, EditRules rules, 
             // The map "md5s" takes each condition that checks only the md5 of a main version.
             boolean isGray = edit instanceof Replace replace && replace.gray().isPresent();
             Optional<Expected> own =
-                    edit.expected().filter(expected -> isGray || expected.metadataDigest().isPresent());
+                    edit.expected()
+                            .filter(expected -> isGray || expected.metadataDigest().isPresent());
             if (own.isEmpty()) {
                 edit.expected().ifPresent(expected -> md5s.put(edit.key(), expected.md5()));
             }

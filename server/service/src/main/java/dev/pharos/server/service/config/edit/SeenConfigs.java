@@ -1,6 +1,5 @@
 package dev.pharos.server.service.config.edit;
 
-import java.util.stream.Stream;
 import dev.pharos.core.config.ConfigCommand.Expected;
 import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.model.ConfigKey;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Compares configurations with the versions that an author has seen, and turns those versions into

@@ -189,7 +189,9 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
     private static boolean fitsOneWrite(Plan plan) {
         List<Patch> edits = plan.steps().stream().flatMap(step -> step.edit().stream()).toList();
         long length = edits.stream().mapToLong(edit -> edit.text().orElse("").length()).sum();
-        return !edits.isEmpty() && edits.size() <= ATOMIC_EDITS_MAX && length <= ATOMIC_CHARACTERS_MAX;
+        return !edits.isEmpty()
+                && edits.size() <= ATOMIC_EDITS_MAX
+                && length <= ATOMIC_CHARACTERS_MAX;
     }
 
     /**
@@ -385,7 +387,8 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
 
         /** Writes the edits of a preview, or throws if any of them fails. */
         void publishAtomically(List<ImportStep> steps) {
-            StageFailures.await(write(steps.stream().flatMap(step -> step.edit().stream()).toList()));
+            StageFailures.await(
+                    write(steps.stream().flatMap(step -> step.edit().stream()).toList()));
             for (ImportStep step : steps) {
                 if (step.edit().isPresent() || step.action() == Action.UNCHANGED) {
                     stored++;
