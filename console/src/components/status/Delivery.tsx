@@ -56,7 +56,7 @@ export function Delivery({ subject, isGray }: Props) {
         )
       : t('{count} of {all} {all:listener|listeners} {count:has|have} it', { count, all });
   const isRequest = typeof subject === 'number';
-  const doubts = (isGray ? (data.grays ?? []) : []).filter(
+  const doubts = (isGray ? data.grays : []).filter(
     (one) => isDoubtful(one) && (!isRequest || one.grayName === BY_ADDRESS),
   );
   const isFine = isComplete && doubts.length === 0;

@@ -6,7 +6,6 @@ import dev.pharos.core.model.FaultException;
 import dev.pharos.server.fixtures.Parser;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDateTime;
 import java.util.List;
@@ -71,7 +70,7 @@ public final class ArchiveParsers {
                                                         input)),
                                 List.of(
                                         text,
-                                        "g.a~yml.app=中文".getBytes(Charset.forName("GBK")),
+                                        "g.a~yml.app=中文".getBytes(StandardCharsets.UTF_8),
                                         "a=文本".getBytes(StandardCharsets.UTF_16))))
                 .map(parser -> parser.refusingWith(FaultException.class))
                 .toList();

@@ -302,8 +302,10 @@ final class ConfigSyncCli implements Callable<Integer> {
                         ? new Phrase(
                                 "withdrew request {id} of the last sync, because it is outdated")
                         : new Phrase(
-                                "pharos: warning: request {id} of the last sync is outdated, but still"
-                                        + " open; ask its author or an administrator to withdraw it");
+                                "pharos: warning: request {id} of the last"
+                                        + " sync is outdated, but still"
+                                        + " open; ask its author or an administrator to"
+                                        + " withdraw it");
         command.note(message.with("id", summary.id()));
     }
 
@@ -352,8 +354,10 @@ final class ConfigSyncCli implements Callable<Integer> {
         } catch (IOException e) {
             command.note(
                     new Phrase(
-                                    "pharos: warning: this sync was not recorded, so the next sync may"
-                                            + " report its changes as drift, or open a second request:"
+                                    "pharos: warning: this sync was not recorded,"
+                                            + " so the next sync may"
+                                            + " report its changes as drift, or open a"
+                                            + " second request:"
                                             + " {reason}")
                             .with("reason", Phrase.messageOf(e)));
         }

@@ -24,14 +24,16 @@ record PeerContext(
 
     /** Returns why this process is refused, if it runs a release before 0.7.0. */
     Optional<Phrase> refusalOfRelease(Handshake other) {
-        return Optional.ofNullable(tooOld.get(other.id()))
-                .filter(other::isSameRun)
-                .map(
-                        old ->
-                                new Phrase(
-                                                "the node at {address} runs a release before 0.7.0, but the node at {own} speaks"
-                                                        + " version 0.7.0 or later; upgrade all nodes to 0.7.0 first")
-                                        .with("address", old.address())
-                                        .with("own", self.get().address()));
+        Handshake refused = tooOld.get(other.id());
+        if (refused == null || !refused.isSameRun(other)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new Phrase(
+                                "the node at {address} runs a release before 0.7.0, but the"
+                                        + " node at {own} speaks version 0.7.0 or later; upgrade"
+                                        + " all nodes to 0.7.0 first")
+                        .with("address", other.address())
+                        .with("own", self.get().address()));
     }
 }

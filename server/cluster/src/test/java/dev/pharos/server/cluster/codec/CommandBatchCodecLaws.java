@@ -15,6 +15,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -22,8 +24,15 @@ import org.junit.jupiter.api.Test;
 final class CommandBatchCodecLaws {
     private static final int CASES = 1_000;
 
-    /** The highest type of command that release 0.7.0 can read. */
-    private static final int LAST_RELEASED_TYPE = 123;
+    /** The types of commands that release 0.7.0 can read. */
+    private static final Set<Integer> RELEASED =
+            Stream.of(
+                            IntStream.rangeClosed(1, 8),
+                            IntStream.rangeClosed(10, 15),
+                            IntStream.rangeClosed(33, 45),
+                            IntStream.rangeClosed(65, 123))
+                    .flatMap(IntStream::boxed)
+                    .collect(Collectors.toSet());
 
     private final StringPool strings = new StringPool(); // shared by all entries of a test
 
@@ -97,7 +106,7 @@ final class CommandBatchCodecLaws {
             return FeatureLevel.GRAY_CONDITIONS.number();
         }
         int type = Byte.toUnsignedInt(CommandBatchCodec.encode(command)[0]);
-        int own = (type <= LAST_RELEASED_TYPE ? FeatureLevel.BASE : FeatureLevel.CURRENT).number();
+        int own = (RELEASED.contains(type) ? FeatureLevel.BASE : FeatureLevel.CURRENT).number();
         return command instanceof ConfigCommand.ChangeSet set
                 ? set.steps().stream()
                         .mapToInt(CommandBatchCodecLaws::releasedLevel)

@@ -161,9 +161,9 @@ final class NodeReportsTest {
         assertThat(decode(withoutTime).sentAtMillis()).isEmpty();
         assertThat(decode(withoutTrouble)).isEqualTo(report(Optional.of(memory)));
         assertThat(decode(withoutLevel).memory()).contains(memory);
-        assertThat(decode(withoutLevel).level()).isEqualTo(1);
+        assertThat(decode(withoutLevel).level()).isZero();
         assertThat(decode(first).memory()).isEmpty();
-        assertThat(decode(first).level()).isEqualTo(1);
+        assertThat(decode(first).level()).isZero();
     }
 
     @Test

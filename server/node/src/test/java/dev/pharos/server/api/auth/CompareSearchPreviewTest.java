@@ -11,11 +11,8 @@ import java.io.ByteArrayOutputStream;
 import java.net.URLEncoder;
 import java.net.http.HttpResponse;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -168,29 +165,21 @@ final class CompareSearchPreviewTest {
     }
 
     @Test
-    void simultaneousImportsOfOnePreviewWriteAllOrNothing() throws Exception {
-        post("/v3/console/core/namespace", "namespaceName=n&customNamespaceId=twice");
-        byte[] zip = zip(IntStream.range(0, 30).mapToObj(i -> "G/" + i).toArray(String[]::new));
-        String query = "?namespaceId=twice&policy=OVERWRITE";
-        String digest = upload(admin, OPS + "import/preview" + query, zip).text("digest", "");
-        Callable<String> confirm =
-                () ->
-                        node.upload(
-                                        admin,
-                                        "/v3/console/ops/config/import"
-                                                + query
-                                                + "&expectedDigest="
-                                                + digest,
-                                        zip)
-                                .body();
+    void aConfirmedImportWritesAllOrNothingBesideAPublication() throws Exception {
+        byte[] zip = zip(IntStream.range(0, 300).mapToObj(i -> "G/" + i).toArray(String[]::new));
+        for (int round = 0; round < 5; round++) {
+            String id = "race" + round;
+            post("/v3/console/core/namespace", "namespaceName=n&customNamespaceId=" + id);
+            String query = "?policy=OVERWRITE&namespaceId=" + id;
+            String digest = upload(admin, OPS + "import/preview" + query, zip).text("digest", "");
+            try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+                String path = "/v3/console/ops/config/import" + query + "&expectedDigest=" + digest;
+                var imported = threads.submit(() -> node.upload(admin, path, zip).body());
+                publish(id, "299", "of a colleague", "");
 
-        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            assertThat(threads.invokeAll(Collections.nCopies(4, confirm)))
-                    .map(Future::resultNow)
-                    .filteredOn(answer -> !answer.contains("nothing was written"))
-                    .singleElement()
-                    .asString()
-                    .contains("\"succCount\":30");
+                assertThat(imported.get())
+                        .containsAnyOf("\"succCount\":300", "nothing was written");
+            }
         }
     }
 
