@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.testkit.model.Model.ConfigName;
 import dev.pharos.testkit.model.Model.Version;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -81,6 +82,17 @@ record FeatureSteps(Api api, Model model, Choices choose) {
         }
         publishIfUnchanged(key, digest(key)).expect(true);
         model.publish(key, new Version("a: 1", "yaml", "", "", "", "", Caller.SERVER));
+        for (String content : List.of("a: 2", "a: 3")) {
+            api.request("POST", CONFIG)
+                    .of(key)
+                    .with("content", content)
+                    .with("tag", "t1")
+                    .with("expectedDigest", digest(key))
+                    .send()
+                    .expect(true);
+            model.publishGray(
+                    key, "tag_t1", new Version(content, "", "", "", "", "t1", Caller.SERVER));
+        }
         return "set description and tags of " + key + " at the same time";
     }
 

@@ -121,8 +121,6 @@ public record GrayService(ConfigService configs, ApprovedChanges approved, Names
                         metadata,
                         Optional.empty(),
                         Optional.of(unchanged));
-        // An older cluster writes these edits one by one. If it fails to stop the gray release, all
-        // clients still get the new content, and the caller can promote again.
         List<ConfigEdit> edits = List.of(publish, new ConfigEdit.StopGray(key, name));
         await(configs.editor().write(caller, edits, ConfigEditor.Options.STANDARD));
     }

@@ -1,5 +1,6 @@
 package dev.pharos.server.storage.tables;
 
+import java.util.stream.Collectors;
 import dev.pharos.core.config.Capacity;
 import dev.pharos.core.config.CommitStamp;
 import dev.pharos.core.config.ConfigCommand;
@@ -252,10 +253,12 @@ public final class Tables {
      * as published.
      */
     public Optional<Fault> admit(Transaction to, ChangeSet set) throws SQLException {
-        List<ConfigView> views =
-                set.keys().stream()
-                        .map(key -> new ConfigView(key, to.formal(key), List.of(), 0))
-                        .toList();
+        Set<ConfigKey> withGrays =
+                set.steps().stream().filter(Tables::isGray).map(Step::key).collect(Collectors.toSet());
+        List<ConfigView> views = new ArrayList<>();
+        for (ConfigKey key : set.keys()) {
+            views.add(new ConfigView(key, to.formal(key), withGrays.contains(key) ? gray.lock(to.session(), key) : List.of(), 0));
+        }
         boolean isOfRequest = set.publication() != 0;
         PublicationReceipt last =
                 isOfRequest ? ReceiptRow.read(to.session()) : PublicationReceipt.NONE;
@@ -322,13 +325,15 @@ public final class Tables {
         return state;
     }
 
+    private static boolean isGray(ConfigCommand command) {
+        return command instanceof RemoveGray || (command instanceof Publish publish && publish.gray().isPresent());
+    }
+
     private WrittenChange change(
             Transaction to, ConfigKey key, ConfigCommand command, long revision)
             throws SQLException {
         List<FormalTable.Stored> rows = to.rows().getOrDefault(key, List.of());
-        boolean isGray =
-                command instanceof RemoveGray
-                        || (command instanceof Publish publish && publish.gray().isPresent());
+        boolean isGray = isGray(command);
         ConfigView before =
                 new ConfigView(
                         key,
