@@ -44,9 +44,14 @@ public final class TextEncoding {
         return decode(bytes, UTF_8);
     }
 
+    /** Like {@link #decode}, but also refuses NUL. UTF-16 without its mark is often valid UTF-8 with NULs. */
+    public static Optional<String> text(byte[] bytes, Charset encoding) {
+        return decode(bytes, encoding).filter(text -> text.indexOf('\0') < 0);
+    }
+
     /** Returns the text of a file without its byte-order mark, or empty if the file is invalid. */
     public static Optional<String> ofFile(byte[] bytes) {
-        return decode(bytes, marked(bytes, UTF_8)).map(TextEncoding::withoutMark);
+        return text(bytes, marked(bytes, UTF_8)).map(TextEncoding::withoutMark);
     }
 
     /** Removes the byte-order mark that some editors put at the start of a text. */

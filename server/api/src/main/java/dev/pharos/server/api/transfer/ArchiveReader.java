@@ -271,7 +271,7 @@ final class ArchiveReader {
                     new Entry(
                             name(item).group(),
                             name(item).dataId(),
-                            text(file, item.containsKey(ConfigArchive.HAS_MARK)),
+                            text(file, item.containsKey(ConfigArchive.HAS_MARK), isComplete),
                             ConfigTypes.ofWord(word).orElse(word.strip()),
                             item.getOrDefault("encryptedDataKey", ""),
                             metadata(name -> Optional.ofNullable(item.get(name))),
@@ -303,10 +303,11 @@ final class ArchiveReader {
     /**
      * Decodes the text of a file. Line endings are not converted, because they may be intentional.
      */
-    private String text(PackedFile file, boolean keepsMark) throws PhrasedException {
+    private String text(PackedFile file, boolean keepsMark, boolean isExported) throws PhrasedException {
         byte[] bytes = zip.unpack(file, contentMaxBytes);
         Charset encoding = TextEncoding.marked(bytes, UTF_8);
-        String decoded = TextEncoding.decode(bytes, encoding).orElseThrow(ArchiveReader::noText);
+        // An export of Pharos is in UTF-8, so a NUL belongs to the stored content.
+String decoded = (isExported ? TextEncoding.decode(bytes, encoding) : TextEncoding.text(bytes, encoding)).orElseThrow(ArchiveReader::noText);
         String text = keepsMark ? decoded : TextEncoding.withoutMark(decoded);
         if (!encoding.equals(UTF_8)) {
             remark(

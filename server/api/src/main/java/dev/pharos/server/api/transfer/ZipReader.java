@@ -1,5 +1,6 @@
 package dev.pharos.server.api.transfer;
 
+import java.nio.charset.CharsetEncoder;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.core.model.Fault;
@@ -267,9 +268,12 @@ public final class ZipReader {
         return c < 0x180 || c >= 0x590 || isAccent || isGreekOrCyrillic;
     }
 
-    /** Uses GB 2312, because almost any bytes are valid in its extension GBK. */
+    /** Needs one common Chinese character, because almost any bytes are valid GBK. */
     private static boolean isChinese(byte[] names) {
-        return TextEncoding.decode(names, Charset.forName("GB2312")).isPresent();
+        CharsetEncoder common = Charset.forName("GB2312").newEncoder();
+        return TextEncoding.decode(names, Charset.forName("GBK"))
+                .filter(text -> text.chars().anyMatch(one -> Character.isIdeographic(one) && common.canEncode((char) one)))
+                .isPresent();
     }
 
     private int u16(int at) {

@@ -199,6 +199,7 @@ final class ConfigArchiveTest {
         "UTF-8, größe, export/",
         "GBK, 订单, 导出/",
         "GBK, 系统, ./",
+        "GBK, 系統, ./",
         "IBM850, größe, a\\b\\"
     })
     void readsNamesAndFoldersAsSystemsWriteThem(String encoding, String dataId, String folder)

@@ -68,7 +68,7 @@ public final class ContentFile {
     public String decodeOneOfMany(String name, byte[] bytes) throws IOException {
         Charset requested = requested();
         String text = decode(Phrase.of(name), bytes, requested);
-        if (TextEncoding.utf8(bytes).filter(other -> !other.equals(text)).isPresent()) {
+        if (TextEncoding.text(bytes, UTF_8).filter(other -> !other.equals(text)).isPresent()) {
             throw new PhrasedException(
                     new Phrase(
                                     "{name} is valid both in UTF-8 and in {encoding}, so Pharos"
@@ -87,7 +87,7 @@ public final class ContentFile {
                         "{name} is not valid {encoding} text (name its encoding with"
                                 + " an option such as --encoding GBK)");
         String text =
-                TextEncoding.decode(bytes, encoding)
+                TextEncoding.text(bytes, encoding)
                         .orElseThrow(
                                 () ->
                                         new PhrasedException(

@@ -39,6 +39,14 @@ final class ContentFileTest {
     }
 
     @Test
+    void utf16WithoutAMarkNeedsTheOption() throws IOException {
+        byte[] bytes = "a=1".getBytes(Charset.forName("UTF-16LE"));
+
+        assertThatThrownBy(() -> withEncoding("UTF-8").decodeOneOfMany("a", bytes)).hasMessageContaining("--encoding");
+        assertThat(withEncoding("UTF-16LE").decodeOneOfMany("a", bytes)).isEqualTo("a=1");
+    }
+
+    @Test
     void aByteOrderMarkWinsOverTheOption(@TempDir Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve("a.yml"), "café", Charset.forName("UTF-16"));
 
