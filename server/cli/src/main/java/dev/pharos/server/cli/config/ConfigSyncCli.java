@@ -69,9 +69,7 @@ import picocli.CommandLine.Parameters;
         })
 final class ConfigSyncCli implements Callable<Integer> {
 
-    /**
-     * The remedy for more drifted configurations than this has a pattern instead of their names.
-     */
+    /** If more configurations have drifted, the message suggests * instead of their names. */
     private static final int NAMES_MAX = 10;
 
     private static final Phrase DRIFTED =
@@ -234,7 +232,8 @@ final class ConfigSyncCli implements Callable<Integer> {
         List<String> patterns = drift.size() <= NAMES_MAX ? names(drift) : List.of("*");
         return new Phrase(
                         "the sync could undo changes on the node; see above (copy each change"
-                                + " that must stay into the folder, and then add {options})")
+                                + " that must stay into the folder, and then add {options}"
+ + " for one run)")
                 .with(
                         "options",
                         patterns.stream()
@@ -257,8 +256,8 @@ final class ConfigSyncCli implements Callable<Integer> {
         String note = "Sync " + root.toAbsolutePath().normalize().getFileName();
         if (plan.edits().isEmpty() || apply.onlyShows()) {
             if (!apply.onlyShows()) {
-                withdrawRequest(last);
                 record(plan, last, 0);
+                withdrawRequest(last);
             }
             return apply.make(command, last.namespace(), plan.edits(), forced, note, shown);
         }
@@ -271,8 +270,8 @@ final class ConfigSyncCli implements Callable<Integer> {
         }
         Optional<RequestSummary> made =
                 apply.submit(command, last.namespace(), plan.edits(), forced, note);
-        withdrawRequest(last);
         record(plan, last, apply.applies() ? 0 : made.orElseThrow().id());
+        withdrawRequest(last);
         return apply.report(command, made, shown);
     }
 

@@ -164,6 +164,18 @@ final class SyncDriftTest {
     }
 
     @Test
+    void aConfigurationThatIsRestoredAfterAPruneIsDrift() throws IOException {
+        at.publish("restored", "g", "stays", "1");
+        Path root = pulled("restored");
+        sync(root, "--apply").exits(0);
+        Files.delete(root.resolve("g/a"));
+        sync(root, "--apply --prune").exits(0);
+
+        at.publish("restored", "g", "a", "pulled");
+        sync(root, "--apply --prune").exits(2);
+    }
+
+    @Test
     void aPullThatKeepsAFileHidesNoDeletion() throws IOException {
         at.publish("deleted", "g", "stays", "1");
         Path root = pulled("deleted");
