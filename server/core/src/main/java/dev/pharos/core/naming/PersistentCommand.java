@@ -84,11 +84,6 @@ public sealed interface PersistentCommand extends Command<Outcome> {
             return new Declaration(BASE, right, isRoutine ? LOG_FILE : TRAIL, this::line);
         }
 
-        /** Returns whether the command sets or removes a short-lived {@link InstanceOverride}. */
-        default boolean shortLived() {
-            return false;
-        }
-
         private Object line() {
             return switch (this) {
                 case Persist(_, Instance instance) ->
@@ -288,7 +283,6 @@ public sealed interface PersistentCommand extends Command<Outcome> {
             expected = Collections.unmodifiableNavigableMap(new TreeMap<>(expected));
         }
 
-        @Override
         public boolean shortLived() {
             return expected.values().stream().anyMatch(InstanceOverride::shortLived);
         }

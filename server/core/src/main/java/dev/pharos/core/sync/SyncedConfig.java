@@ -7,7 +7,8 @@ import dev.pharos.core.model.ConfigKey;
  *
  * @param md5 the md5 of the content, or an empty string if the configuration did not exist
  * @param request the change request in which the sync has proposed another content, or 0
- * @param version counts the changes of {@code md5}. A pull is valid only while this number is unchanged.
+ * @param version counts the changes of {@code md5}. A pull is valid only while this number is
+ *     unchanged.
  */
 public record SyncedConfig(ConfigKey key, String md5, long request, long version) {
     /** Returns the state of a configuration without a record. */

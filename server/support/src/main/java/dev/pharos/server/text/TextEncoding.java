@@ -44,7 +44,10 @@ public final class TextEncoding {
         return decode(bytes, UTF_8);
     }
 
-    /** Like {@link #decode}, but also refuses NUL. UTF-16 without its mark is often valid UTF-8 with NULs. */
+    /**
+     * Like {@link #decode}, but also refuses NUL. UTF-16 without its mark is often valid UTF-8 with
+     * NULs.
+     */
     public static Optional<String> text(byte[] bytes, Charset encoding) {
         return decode(bytes, encoding).filter(text -> text.indexOf('\0') < 0);
     }

@@ -303,11 +303,16 @@ final class ArchiveReader {
     /**
      * Decodes the text of a file. Line endings are not converted, because they may be intentional.
      */
-    private String text(PackedFile file, boolean keepsMark, boolean isExported) throws PhrasedException {
+    private String text(PackedFile file, boolean keepsMark, boolean isExported)
+            throws PhrasedException {
         byte[] bytes = zip.unpack(file, contentMaxBytes);
         Charset encoding = TextEncoding.marked(bytes, UTF_8);
         // An export of Pharos is in UTF-8, so a NUL belongs to the stored content.
-String decoded = (isExported ? TextEncoding.decode(bytes, encoding) : TextEncoding.text(bytes, encoding)).orElseThrow(ArchiveReader::noText);
+        String decoded =
+                (isExported
+                                ? TextEncoding.decode(bytes, encoding)
+                                : TextEncoding.text(bytes, encoding))
+                        .orElseThrow(ArchiveReader::noText);
         String text = keepsMark ? decoded : TextEncoding.withoutMark(decoded);
         if (!encoding.equals(UTF_8)) {
             remark(

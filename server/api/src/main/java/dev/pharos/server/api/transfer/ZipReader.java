@@ -1,6 +1,5 @@
 package dev.pharos.server.api.transfer;
 
-import java.nio.charset.CharsetEncoder;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.core.model.Fault;
@@ -12,6 +11,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.Charset;
+import java.nio.charset.CharsetEncoder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -272,7 +272,13 @@ public final class ZipReader {
     private static boolean isChinese(byte[] names) {
         CharsetEncoder common = Charset.forName("GB2312").newEncoder();
         return TextEncoding.decode(names, Charset.forName("GBK"))
-                .filter(text -> text.chars().anyMatch(one -> Character.isIdeographic(one) && common.canEncode((char) one)))
+                .filter(
+                        text ->
+                                text.chars()
+                                        .anyMatch(
+                                                one ->
+                                                        Character.isIdeographic(one)
+                                                                && common.canEncode((char) one)))
                 .isPresent();
     }
 

@@ -233,7 +233,7 @@ final class ConfigSyncCli implements Callable<Integer> {
         return new Phrase(
                         "the sync could undo changes on the node; see above (copy each change"
                                 + " that must stay into the folder, and then add {options}"
- + " for one run)")
+                                + " for one run)")
                 .with(
                         "options",
                         patterns.stream()

@@ -68,9 +68,7 @@ final class ReplicationMessages {
         STATE_PIECE(4),
         /** A request that asks the receiver to apply a command. */
         COMMAND(5),
-        /**
-         * A one-way message that lists the silent clients of the sender. It needs feature level 6.
-         */
+        /** A one-way message that lists the silent clients of the sender. */
         SILENT_CLIENTS(6),
 
         /** A request for the providers that are in contact. It needs feature level 7. */

@@ -201,7 +201,8 @@ public final class PeerConnections implements PeerNetwork, AutoCloseable {
 
     /**
      * Closes the connections with a node of a release before 0.7.0, and refuses all further
-     * handshakes of that process. Its handshake has no release, so only its report can tell.
+     * handshakes of that process. A handshake does not name the release, so the node is recognized
+     * by its first report.
      */
     public void refuseRelease(NodeId node) {
         PeerListener.AcceptedPeer peer = listener.acceptedPeers.get(node);

@@ -28,6 +28,7 @@ record PeerContext(
         if (refused == null || !refused.isSameRun(other)) {
             return Optional.empty();
         }
+        // PeerProblem recognizes this refusal by the words "speaks version".
         return Optional.of(
                 new Phrase(
                                 "the node at {address} runs a release before 0.7.0, but the"

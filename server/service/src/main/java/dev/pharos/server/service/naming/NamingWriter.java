@@ -214,8 +214,8 @@ public final class NamingWriter {
     }
 
     /**
-     * Sets the test of whether all members can read a condition in the log. Otherwise only this
-     * node compares the versions, which misses a simultaneous write.
+     * While {@code test} is false, a member cannot read conditions in the log. Only this node then
+     * compares the versions, so it can miss a simultaneous write.
      */
     public void logConditionsIf(BooleanSupplier test) {
         logsConditions = test;

@@ -206,8 +206,8 @@ public enum FindingKind {
             "{place} runs a release that is incompatible with this node, so they cannot work"
                     + " together:\n"
                     + "{reason}",
-            "install the same release on both nodes. `pharos --version` shows the installed"
-                    + " release"),
+            "install the same release on both nodes. If the reason names a release, install"
+                    + " that release first. `pharos --version` shows the installed release"),
     OTHER_CLUSTER(
             UNREACHABLE,
             CLUSTER,

@@ -1,6 +1,5 @@
 package dev.pharos.server.storage.tables;
 
-import java.util.stream.Collectors;
 import dev.pharos.core.config.Capacity;
 import dev.pharos.core.config.CommitStamp;
 import dev.pharos.core.config.ConfigCommand;
@@ -47,6 +46,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.BinaryOperator;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -254,10 +254,18 @@ public final class Tables {
      */
     public Optional<Fault> admit(Transaction to, ChangeSet set) throws SQLException {
         Set<ConfigKey> withGrays =
-                set.steps().stream().filter(Tables::isGray).map(Step::key).collect(Collectors.toSet());
+                set.steps().stream()
+                        .filter(Tables::isGray)
+                        .map(Step::key)
+                        .collect(Collectors.toSet());
         List<ConfigView> views = new ArrayList<>();
         for (ConfigKey key : set.keys()) {
-            views.add(new ConfigView(key, to.formal(key), withGrays.contains(key) ? gray.lock(to.session(), key) : List.of(), 0));
+            views.add(
+                    new ConfigView(
+                            key,
+                            to.formal(key),
+                            withGrays.contains(key) ? gray.lock(to.session(), key) : List.of(),
+                            0));
         }
         boolean isOfRequest = set.publication() != 0;
         PublicationReceipt last =
@@ -326,7 +334,8 @@ public final class Tables {
     }
 
     private static boolean isGray(ConfigCommand command) {
-        return command instanceof RemoveGray || (command instanceof Publish publish && publish.gray().isPresent());
+        return command instanceof RemoveGray
+                || (command instanceof Publish publish && publish.gray().isPresent());
     }
 
     private WrittenChange change(

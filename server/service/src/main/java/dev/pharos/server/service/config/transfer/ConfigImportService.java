@@ -189,7 +189,8 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
     private static boolean fitsOneWrite(Plan plan) {
         List<Patch> edits = plan.steps().stream().flatMap(step -> step.edit().stream()).toList();
         long length = edits.stream().mapToLong(edit -> edit.text().orElse("").length()).sum();
-        return !edits.isEmpty() && edits.stream().allMatch(edit -> plan.seen().containsKey(edit.key()))
+        return !edits.isEmpty()
+                && edits.stream().allMatch(edit -> plan.seen().containsKey(edit.key()))
                 && edits.size() <= ATOMIC_EDITS_MAX
                 && length <= ATOMIC_CHARACTERS_MAX;
     }
