@@ -11,6 +11,7 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /**
@@ -21,7 +22,7 @@ public final class ContentFile {
             names = "--encoding",
             paramLabel = "NAME",
             description = "The encoding of the file if it is not UTF-8, such as GBK or UTF-16LE.")
-    private String encoding = UTF_8.name();
+    private Optional<String> option = Optional.empty();
 
     /**
      * Returns the text of a file, or of standard input if the name is {@code -}. Fails if the text
@@ -80,14 +81,17 @@ public final class ContentFile {
         return text;
     }
 
-    private static String decode(Phrase name, byte[] bytes, Charset requested) throws IOException {
+    private String decode(Phrase name, byte[] bytes, Charset requested) throws IOException {
         Charset encoding = TextEncoding.marked(bytes, requested);
         Phrase refusal =
                 new Phrase(
                         "{name} is not valid {encoding} text (name its encoding with"
                                 + " an option such as --encoding GBK)");
+        boolean allowsNul = option.isPresent() && encoding.equals(UTF_8);
         String text =
-                TextEncoding.text(bytes, encoding)
+                (allowsNul
+                                ? TextEncoding.decode(bytes, encoding)
+                                : TextEncoding.text(bytes, encoding))
                         .orElseThrow(
                                 () ->
                                         new PhrasedException(
@@ -98,13 +102,13 @@ public final class ContentFile {
 
     private Charset requested() throws IOException {
         try {
-            return Charset.forName(encoding);
+            return option.map(Charset::forName).orElse(UTF_8);
         } catch (IllegalArgumentException e) {
             throw new PhrasedException(
                     new Phrase(
                                     "--encoding: {value} (expected: the name of an encoding, such"
                                             + " as GBK, UTF-16LE or windows-1252)")
-                            .with("value", encoding),
+                            .with("value", option.orElseThrow()),
                     e);
         }
     }

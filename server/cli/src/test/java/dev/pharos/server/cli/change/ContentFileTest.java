@@ -42,7 +42,7 @@ final class ContentFileTest {
     void utf16WithoutAMarkNeedsTheOption() throws IOException {
         byte[] bytes = "a=1".getBytes(Charset.forName("UTF-16LE"));
 
-        assertThatThrownBy(() -> withEncoding("UTF-8").decodeOneOfMany("a", bytes))
+        assertThatThrownBy(() -> new ContentFile().decodeOneOfMany("a", bytes))
                 .hasMessageContaining("--encoding");
         assertThat(withEncoding("UTF-16LE").decodeOneOfMany("a", bytes)).isEqualTo("a=1");
     }

@@ -377,7 +377,7 @@ final class ChangeCommandsTest {
 
         Files.delete(root.resolve("g/blank"));
         at.as("admin", "namespace create fresh").exits(0);
-        ann("config sync % --namespace fresh --apply --force", root).exits(0);
+        ann("config sync % --namespace fresh --apply --force --encoding UTF-8", root).exits(0);
         assertThat(at.stored("fresh", "..", "a").text("type")).contains("json");
         assertThat(content("fresh", "x".repeat(256))).isEqualTo("[");
     }
