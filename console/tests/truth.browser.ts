@@ -234,6 +234,33 @@ test('a user adds a persistent instance with its health check, and finds service
   await answer(page, 'Create');
   await page.getByRole('row', { name: /127\.0\.9\.7:3306.*Persistent/ }).waitFor();
   await page.getByText('Health check of persistent instances: HTTP').waitFor();
+  expect(await page.locator('.instance .ant-badge-status-success').count()).toBe(0);
+});
+
+test('a deliberate deletion raises no warning', async () => {
+  const namespaceId = 'deleted';
+  await createNamespace(namespaceId);
+  const service = { namespaceId, serviceName: 'retired' };
+  const instance = { ...service, ip: '127.0.9.1', port: '1' };
+  const lost = { ...instance, serviceName: 'crashed', metadata: JSON.stringify(LASTING) };
+  await data('POST', 'v3/console/ops/instance', instance);
+  await data('POST', 'v3/admin/ns/instance', lost);
+  await data('POST', 'v3/console/ai/mcp', {
+    namespaceId,
+    serverSpecification:
+      '{"name":"retired-mcp","protocol":"mcp-sse","versionDetail":{"version":"1"},"remoteServerConfig":{}}',
+    endpointSpecification: '{"type":"DIRECT","data":{"address":"127.0.9.1","port":"2"}}',
+  });
+  await data('GET', 'v3/console/ops/overview/changes', {}); // makes the node count the instances
+
+  await data('DELETE', 'v3/console/ops/instance', instance);
+  await data('DELETE', 'v3/console/ns/service', service);
+  await data('DELETE', 'v3/console/ai/mcp', { namespaceId, mcpName: 'retired-mcp' });
+  await data('DELETE', 'v3/admin/ns/instance', lost);
+
+  const page = await open(`overview?namespaceId=${namespaceId}`);
+  await page.locator('.findings').getByText('crashed').waitFor();
+  expect(await page.locator('.findings').getByText('retired').count()).toBe(0);
 });
 
 test('an IPv6 address has brackets, and its link finds the instance', async () => {

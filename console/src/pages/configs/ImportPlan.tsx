@@ -51,7 +51,9 @@ export function ImportPlan({ preview }: { preview: ImportPreview }) {
               <li key={index}>
                 <Tag color={ACTIONS[action].color}>{t(ACTIONS[action].text)}</Tag> {plain(dataId)}{' '}
                 <span className="muted">{plain(groupName)}</span>
-                {action === 'refuse' && ` ${plain(t.field(item, 'reason'))}`}
+                {['refuse', 'create', 'overwrite'].includes(action) &&
+                  item.reason !== undefined &&
+                  ` ${plain(t.field(item, 'reason'))}`}
               </li>
             ))}
             {items.length > SHOWN && (

@@ -57,7 +57,8 @@ export function InstanceHealth({ instance, lost }: Props) {
       </>
     );
   }
-  const listed = lost || instance.unconfirmedCopy ? 'warning' : 'success';
+  const isUnchecked = check === 'NOT_ALLOWED' || check === 'NOT_CHECKED';
+  const listed = lost || instance.unconfirmedCopy ? 'warning' : isUnchecked ? 'default' : 'success';
   return (
     <>
       <Badge className="instance" status={healthy ? listed : 'error'} text={address} />
@@ -69,7 +70,7 @@ export function InstanceHealth({ instance, lost }: Props) {
           {unhealthySince === undefined ? t('Unhealthy') : t('Unhealthy since {time}', { time: clock(unhealthySince) })}
         </div>
       )}
-      {(!healthy || check === 'NOT_ALLOWED') && <div className="muted">{cause}</div>}
+      {(!healthy || isUnchecked) && <div className="muted">{cause}</div>}
       {instance.unconfirmedCopy && (
         <div>{t('Unconfirmed, because the link has lost contact with {origin}.', { origin })}</div>
       )}

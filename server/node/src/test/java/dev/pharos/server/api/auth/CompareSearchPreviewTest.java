@@ -184,6 +184,26 @@ final class CompareSearchPreviewTest {
     }
 
     @Test
+    void thePreviewNamesAContentThatTheSyntaxCheckRefuses() throws Exception {
+        post("/v3/console/core/namespace", "namespaceName=n&customNamespaceId=strict");
+        node.ask(
+                "PUT",
+                "/v3/admin/ops/namespace/syntax-check",
+                "namespaceId=strict",
+                "accessToken",
+                admin);
+        byte[] zip = zip("G/good.txt", "G/bad.xml");
+
+        JsonObject preview = upload(admin, OPS + "import/preview?namespaceId=strict", zip);
+        assertThat(preview.objects("items").getLast().text("reason", ""))
+                .contains("checks the syntax");
+
+        String path = "/v3/console/ops/config/import?namespaceId=strict&expectedDigest=";
+        assertThat(node.upload(admin, path + preview.text("digest", ""), zip).body())
+                .contains("\"succCount\":1", "checks the syntax");
+    }
+
+    @Test
     void anImportThatStopsWritesNothing() throws Exception {
         post("/v3/console/core/namespace", "namespaceName=n&customNamespaceId=stop");
         publish("stop", "second", "old", "");

@@ -211,21 +211,35 @@ public record ConfigEditor(NodeRuntime runtime, ConfigLog log, EditRules rules, 
     }
 
     private void requireSyntax(Caller caller, Resolved edit) {
-        Optional<SyntaxProblem> problem =
-                edit instanceof Replace replace ? rules.syntaxProblem(replace) : Optional.empty();
-        if (problem.isPresent()) {
-            ConfigKey key = edit.key();
-            Fault fault =
-                    new Fault.Invalid(
-                            Phrase.of(key + " ").plus(problem.get().place()),
-                            problem.get().shownFor(key).reasonText(),
-                            new Phrase(
-                                            "a content that parses, because the namespace {id}"
-                                                    + " checks the syntax. To publish it anyway,"
-                                                    + " create a change request with --force")
-                                    .with("id", key.namespace().id()));
-            throw log.logRefused(caller, key, new FaultException(fault));
+        Optional<Fault> fault = syntaxFault(edit);
+        if (fault.isPresent()) {
+            throw log.logRefused(caller, edit.key(), new FaultException(fault.get()));
         }
+    }
+
+    /** Returns why the syntax check of its namespace would refuse a direct write of this edit. */
+    public Optional<Fault> syntaxRefusal(ConfigEdit edit) {
+        return log.guard().checksSyntax(edit.key().namespace())
+                ? rules.resolve(edit).flatMap(one -> syntaxFault(one).stream()).findFirst()
+                : Optional.empty();
+    }
+
+    private Optional<Fault> syntaxFault(Resolved edit) {
+        ConfigKey key = edit.key();
+        Optional<SyntaxProblem> found =
+                edit instanceof Replace replace ? rules.syntaxProblem(replace) : Optional.empty();
+        Phrase expected =
+                new Phrase(
+                                "a content that parses, because the namespace {id}"
+                                        + " checks the syntax. To publish it anyway,"
+                                        + " create a change request with --force")
+                        .with("id", key.namespace().id());
+        return found.map(
+                problem ->
+                        new Fault.Invalid(
+                                Phrase.of(key + " ").plus(problem.place()),
+                                problem.shownFor(key).reasonText(),
+                                expected));
     }
 
     private List<Resolved> resolve(List<ConfigEdit> edits) {

@@ -187,7 +187,8 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
     }
 
     private static boolean fitsOneWrite(Plan plan) {
-        List<Patch> edits = plan.steps().stream().flatMap(step -> step.edit().stream()).toList();
+        List<Patch> edits =
+                plan.steps().stream().flatMap(step -> step.directEdit().stream()).toList();
         long length = edits.stream().mapToLong(edit -> edit.text().orElse("").length()).sum();
         return !edits.isEmpty()
                 && edits.stream().allMatch(edit -> plan.seen().containsKey(edit.key()))
@@ -216,7 +217,13 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
             if (step.edit().isPresent() && configs.mayRead(caller, key)) {
                 seen.put(key, new ExpectedVersion(configs.digest(caller, key)));
             }
-            ImportStep shown = step.edit().map(edit -> preview(caller, edit)).orElse(step);
+            ImportStep previewed = step.edit().map(edit -> preview(caller, edit)).orElse(step);
+            ImportStep shown =
+                    previewed
+                            .edit()
+                            .flatMap(configs.editor()::syntaxRefusal)
+                            .map(fault -> previewed.refusedUnlessForced(fault.phrase()))
+                            .orElse(previewed);
             steps.add(shown);
             digests.add(
                     ExpectedVersion.digestOf(
@@ -389,9 +396,9 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
         /** Writes the edits of a preview, or throws if any of them fails. */
         void publishAtomically(List<ImportStep> steps) {
             StageFailures.await(
-                    write(steps.stream().flatMap(step -> step.edit().stream()).toList()));
+                    write(steps.stream().flatMap(step -> step.directEdit().stream()).toList()));
             for (ImportStep step : steps) {
-                if (step.edit().isPresent() || step.action() == Action.UNCHANGED) {
+                if (step.directEdit().isPresent() || step.action() == Action.UNCHANGED) {
                     stored++;
                 } else {
                     reportLeftOut(step);

@@ -25,6 +25,16 @@ public record ImportStep(
                 ConfigName.of(edit.key()), action, Optional.empty(), Optional.of(edit));
     }
 
+    /** Keeps the edit, because a change request can still force it. */
+    ImportStep refusedUnlessForced(Phrase why) {
+        return new ImportStep(name, action, Optional.of(why), edit);
+    }
+
+    /** Returns the edit that a direct import writes. */
+    Optional<ConfigEdit.Patch> directEdit() {
+        return edit.filter(_ -> reason.isEmpty());
+    }
+
     static ImportStep leavingOut(ConfigKey key, Action action, Phrase reason) {
         Optional<Phrase> shown = Optional.of(reason).filter(text -> !text.isEmpty());
         return new ImportStep(ConfigName.of(key), action, shown, Optional.empty());
