@@ -19,7 +19,6 @@ import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.state.SubjectMachine;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -48,7 +47,7 @@ public record SyncService(
         records.requireCaughtUp();
         Map<Long, ChangeRequest> requests = new HashMap<>();
         guard.log().requests().forEach(request -> requests.put(request.id(), request));
-        Map<ChangeRequest, Map<ConfigKey, String>> proposed = new IdentityHashMap<>();
+        Map<Long, Map<ConfigKey, String>> proposed = new HashMap<>();
         List<SyncedConfig> found = new ArrayList<>();
         for (SyncedConfig one : records.view().values()) {
             if (one.key().namespace().equals(namespace)
@@ -61,7 +60,7 @@ public record SyncService(
                                         one,
                                         request,
                                         proposed.computeIfAbsent(
-                                                request, SyncService::proposedMd5s)));
+                                                request.id(), _ -> proposedMd5s(request))));
             }
         }
         return found;
