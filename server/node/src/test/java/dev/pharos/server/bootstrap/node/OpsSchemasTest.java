@@ -235,6 +235,8 @@ final class OpsSchemasTest {
                                 assertThat(RpcProbe.json(client.ask(type, json)))
                                         .contains("\"resultCode\":200"));
         call("GET /clients", "");
+        awaitText("GET /service/dependencies", "serviceName=db", "shop");
+        awaitText("GET /service/dependencies", "serviceName=shop", "db");
         // This client confirms no push. It answers no pings either, so the node drops it later.
         awaitText("GET /overview", "", "\"slow\":[{");
         call("GET /config/listeners", CONFIG);
@@ -375,8 +377,6 @@ final class OpsSchemasTest {
         call("DELETE /instance/unconfirmed", "");
         call("GET /service/list", "");
         call("GET /service/troubled", "");
-        awaitText("GET /service/dependencies", "serviceName=db", "shop");
-        awaitText("GET /service/dependencies", "serviceName=shop", "db");
 
         call("DELETE /instance/override", stored);
         call("DELETE /instance", stored);
