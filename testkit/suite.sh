@@ -21,7 +21,7 @@ runner=$TOP/testkit/runner/target
 classpath=$PWD/target/test-classes:$PWD/target/classes:$(cat target/test.classpath)
 result=0
 # Tests that run the scripts expect English, whatever the contributor's locale is.
-PHAROS_LANGUAGE=en "$JAVA_HOME/bin/java" "@$TOP/testkit/jvm.args" "-Dtests.part=$part" \
+PHAROS_LANGUAGE=en "$JAVA_HOME/bin/java" "@$TOP/testkit/jvm.args" ${TEST_AGENT:+"$TEST_AGENT"} "-Dtests.part=$part" \
     "-Dtests.slow=$TOP/testkit/slow-classes.txt" "$@" \
     -cp "$classpath:$runner/classes:$(cat "$runner/test.classpath")" dev.pharos.testkit.runner.SuiteMain \
     "$suite" "$RESULTS" "$TAGS" "$REPEAT_FLAGS" 2>"$RESULTS/$suite.log" || result=1
