@@ -80,10 +80,12 @@ final class RetentionRuleTest {
     void aPartitionEndsAfterTheLongestTimeOrSoonAfterItsRepair() {
         rule.recordSilentNodes(1, 0);
         rule.recordSilentNodes(1, 5_000);
-        assertThat(List.of(rule.isPartitioned(MAX - 1), rule.isPartitioned(MAX))).containsExactly(true, false);
+        assertThat(List.of(rule.isPartitioned(MAX - 1), rule.isPartitioned(MAX)))
+                .containsExactly(true, false);
 
         rule.recordSilentNodes(0, 20_000);
-        assertThat(List.of(rule.isPartitioned(29_999), rule.isPartitioned(30_000))).containsExactly(true, false);
+        assertThat(List.of(rule.isPartitioned(29_999), rule.isPartitioned(30_000)))
+                .containsExactly(true, false);
     }
 
     @ParameterizedTest
@@ -110,10 +112,12 @@ final class RetentionRuleTest {
     @Test
     void aNewServiceAtTheAddressEndsTheStayButAnOldServiceDoesNot() {
         registry.others.add(new Client(USERS, "10.0.0.1", "", true, 0, 0, false));
-        assertThat(judge(lost(provider, CONNECTION_TIMED_OUT, Kind.STANDARD), 5_000)).isEqualTo(Verdict.KEEP);
+        assertThat(judge(lost(provider, CONNECTION_TIMED_OUT, Kind.STANDARD), 5_000))
+                .isEqualTo(Verdict.KEEP);
 
         registry.others.set(0, new Client(USERS, "10.0.0.1", "", true, 1, 0, false));
-        assertThat(judge(lost(provider, CONNECTION_TIMED_OUT, Kind.STANDARD), 5_000)).isEqualTo(Verdict.DEAD);
+        assertThat(judge(lost(provider, CONNECTION_TIMED_OUT, Kind.STANDARD), 5_000))
+                .isEqualTo(Verdict.DEAD);
     }
 
     @ParameterizedTest
@@ -127,8 +131,10 @@ final class RetentionRuleTest {
         "CONNECTION_TIMED_OUT, -10000, -1, true, KEEP",
         "NODE_UNREACHABLE, 1000, 1000, true, ENOUGH_CONFIRMED"
     })
-    void aReplicaCountsAfterItWasHeard(LossCause cause, long since, long heard, boolean hasReturned, Verdict verdict) {
-        registry.others.add(new Client(ORDERS, "10.0.0.2", "10.0.0.2", true, since, heard, hasReturned));
+    void aReplicaCountsAfterItWasHeard(
+            LossCause cause, long since, long heard, boolean hasReturned, Verdict verdict) {
+        registry.others.add(
+                new Client(ORDERS, "10.0.0.2", "10.0.0.2", true, since, heard, hasReturned));
 
         assertThat(judge(lost(provider, cause, Kind.STANDARD), 20_000)).isEqualTo(verdict);
     }
@@ -139,7 +145,8 @@ final class RetentionRuleTest {
         rule.returns().record(LOSS, LOSS + 1_000);
         registry.others.add(new Client(ORDERS, "10.0.0.2", "10.0.0.2", true, since, 5_000, true));
 
-        assertThat(judge(lost(provider, CONNECTION_BROKE, Kind.STANDARD), 5_000)).isEqualTo(verdict);
+        assertThat(judge(lost(provider, CONNECTION_BROKE, Kind.STANDARD), 5_000))
+                .isEqualTo(verdict);
     }
 
     @ParameterizedTest
@@ -148,7 +155,8 @@ final class RetentionRuleTest {
         registry.threshold = threshold;
         registry.hasPersistent = true;
 
-        assertThat(judge(lost(provider, CONNECTION_TIMED_OUT, Kind.STANDARD), now)).isEqualTo(verdict);
+        assertThat(judge(lost(provider, CONNECTION_TIMED_OUT, Kind.STANDARD), now))
+                .isEqualTo(verdict);
     }
 
     @ParameterizedTest
@@ -156,7 +164,8 @@ final class RetentionRuleTest {
     void aClosedProviderLeavesAfterItsPathHasWorked(long heard, Verdict verdict) {
         registry.others.add(new Client(USERS, "10.0.0.2", PROXY, true, -60_000, heard, false));
 
-        assertThat(judge(lost(provider, CONNECTION_BROKE, Kind.STANDARD), 20_000)).isEqualTo(verdict);
+        assertThat(judge(lost(provider, CONNECTION_BROKE, Kind.STANDARD), 20_000))
+                .isEqualTo(verdict);
     }
 
     @ParameterizedTest
@@ -174,7 +183,8 @@ final class RetentionRuleTest {
     void withoutProtectionASlowSdkGetsNoLongerGracePeriod() {
         var unprotected = new RetentionRule(0, GRACE);
 
-        assertThat(unprotected.dueMillis(lost(provider, NODE_UNREACHABLE, Kind.RUST))).isEqualTo(LOSS);
+        assertThat(unprotected.dueMillis(lost(provider, NODE_UNREACHABLE, Kind.RUST)))
+                .isEqualTo(LOSS);
         assertThat(List.of(unprotected.maxMillis(), rule.maxMillis())).containsExactly(0L, MAX);
     }
 
@@ -190,10 +200,26 @@ final class RetentionRuleTest {
     }
 
     private static LostProvider lost(Client client, LossCause cause, Kind kind) {
-        return new LostProvider(client, Set.of("C"), kind, new Loss(cause, LOSS), LOSS, LOSS, LOSS + HEARTBEAT_TIMEOUT, new Absence());
+        return new LostProvider(
+                client,
+                Set.of("C"),
+                kind,
+                new Loss(cause, LOSS),
+                LOSS,
+                LOSS,
+                LOSS + HEARTBEAT_TIMEOUT,
+                new Absence());
     }
 
-    private record Client(ServiceName serviceName, String ip, String path, boolean isInContact, long since, long heard, boolean hasReturned) implements Provider {
+    private record Client(
+            ServiceName serviceName,
+            String ip,
+            String path,
+            boolean isInContact,
+            long since,
+            long heard,
+            boolean hasReturned)
+            implements Provider {
         @Override
         public ClientId client() {
             return ClientId.connection(serviceName.name() + ip);
@@ -233,7 +259,8 @@ final class RetentionRuleTest {
             if (hasPersistent) {
                 all.add(new Provider.Replica("C", Optional.empty(), false));
             }
-            others.stream().filter(one -> one.serviceName().equals(service))
+            others.stream()
+                    .filter(one -> one.serviceName().equals(service))
                     .forEach(one -> all.add(new Provider.Replica("C", Optional.of(one), true)));
             return all;
         }

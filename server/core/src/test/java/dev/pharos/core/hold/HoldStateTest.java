@@ -28,7 +28,9 @@ final class HoldStateTest {
         }
 
         assertThat(hold.accepts("more")).isFalse();
-        assertThat(hold.merge(Hold.of(A, "more")).md5s()).hasSize(Hold.MD5S_MAX).doesNotContain("more");
+        assertThat(hold.merge(Hold.of(A, "more")).md5s())
+                .hasSize(Hold.MD5S_MAX)
+                .doesNotContain("more");
     }
 
     @Test
@@ -62,7 +64,10 @@ final class HoldStateTest {
 
     @Test
     void aFullViewDropsNewHoldsAndOwners() {
-        add(IntStream.range(0, HoldView.HOLDS_MAX).mapToObj(i -> key("k" + i)).toArray(ConfigKey[]::new));
+        add(
+                IntStream.range(0, HoldView.HOLDS_MAX)
+                        .mapToObj(i -> key("k" + i))
+                        .toArray(ConfigKey[]::new));
         own(key("k0"), 0, HoldView.OWNERS_MAX);
 
         add(A);
@@ -73,7 +78,9 @@ final class HoldStateTest {
     }
 
     private void add(ConfigKey... keys) {
-        state.apply(new HoldCommand.Add(List.of(keys).stream().map(key -> Hold.of(key, "md5")).toList()));
+        state.apply(
+                new HoldCommand.Add(
+                        List.of(keys).stream().map(key -> Hold.of(key, "md5")).toList()));
     }
 
     private void own(ConfigKey key, long from, long to) {

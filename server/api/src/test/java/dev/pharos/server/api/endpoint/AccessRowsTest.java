@@ -16,7 +16,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The rows of the access table, without a node. */
 final class AccessRowsTest {
-    private static final TrustedNetworks PRIVATE = new TrustedNetworks(TrustedNetworks.DEFAULT, _ -> false);
+    private static final TrustedNetworks PRIVATE =
+            new TrustedNetworks(TrustedNetworks.DEFAULT, _ -> false);
     private static final AccessTable OPEN = new AccessTable(Mode.OFF, false, false, PRIVATE);
     private static final String PUBLIC = "203.0.113.9";
 
@@ -40,10 +41,17 @@ final class AccessRowsTest {
         "MEMBERS, AUTH_V1, OFF, true, false, true",
         "ALWAYS_ADMIN, CONSOLE_V3, OFF, false, false, true"
     })
-    void theSettingsDecideForATrustedCaller(Access access, Api api, Mode clients, boolean admin, boolean console, boolean needsLogin) {
+    void theSettingsDecideForATrustedCaller(
+            Access access,
+            Api api,
+            Mode clients,
+            boolean admin,
+            boolean console,
+            boolean needsLogin) {
         var table = new AccessTable(clients, admin, console, PRIVATE);
 
-        assertThat(table.loginNeed(access, api, from("10.0.0.1")).isPresent()).isEqualTo(needsLogin);
+        assertThat(table.loginNeed(access, api, from("10.0.0.1")).isPresent())
+                .isEqualTo(needsLogin);
     }
 
     @Test
@@ -57,9 +65,14 @@ final class AccessRowsTest {
 
     @Test
     void aForeignPageNeedsALogin() {
-        var page = new Source(InetAddress.getLoopbackAddress(), List.of(), Optional.of("https://a.example"));
+        var page =
+                new Source(
+                        InetAddress.getLoopbackAddress(),
+                        List.of(),
+                        Optional.of("https://a.example"));
 
-        assertThat(OPEN.loginNeed(Access.NEIGHBOUR, Api.OTHER, page).map(LoginNeed::cause)).contains(RefusalCause.ORIGIN);
+        assertThat(OPEN.loginNeed(Access.NEIGHBOUR, Api.OTHER, page).map(LoginNeed::cause))
+                .contains(RefusalCause.ORIGIN);
     }
 
     @ParameterizedTest
@@ -70,8 +83,10 @@ final class AccessRowsTest {
         "REPORT_ONLY, NEIGHBOUR, V2, false",
         "REPORT_ONLY, USER, CONSOLE_V3, false"
     })
-    void theReportCoversOnlyRequestsThatLoginsWouldRefuse(Mode clients, Access access, Api api, boolean isReported) {
-        assertThat(new AccessTable(clients, true, false, PRIVATE).isReported(access, api)).isEqualTo(isReported);
+    void theReportCoversOnlyRequestsThatLoginsWouldRefuse(
+            Mode clients, Access access, Api api, boolean isReported) {
+        assertThat(new AccessTable(clients, true, false, PRIVATE).isReported(access, api))
+                .isEqualTo(isReported);
     }
 
     private static Optional<String> untrusted(Source source) {

@@ -2,11 +2,11 @@ package dev.pharos.server.service.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pharos.core.config.Author;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.config.Configuration;
 import dev.pharos.core.config.HistoryRow;
-import dev.pharos.core.config.Author;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.service.config.edit.ConfigEdit.Patch;
@@ -40,8 +40,10 @@ final class RollbackFieldsTest {
 
     @Test
     void emptiesAFieldOnlyIfTheHistoryRecordsIt() {
-        Patch recorded = rollback(ConfigMetadata.NONE, true, NEW, metadata("new")).complete(NOTHING_GIVEN);
-        Patch unrecorded = rollback(ConfigMetadata.NONE, false, NEW, metadata("new")).complete(NOTHING_GIVEN);
+        Patch recorded =
+                rollback(ConfigMetadata.NONE, true, NEW, metadata("new")).complete(NOTHING_GIVEN);
+        Patch unrecorded =
+                rollback(ConfigMetadata.NONE, false, NEW, metadata("new")).complete(NOTHING_GIVEN);
 
         assertThat(recorded.metadata()).isEqualTo(shown("", List.of(), ""));
         assertThat(unrecorded.metadata()).isEqualTo(ConfigMetadata.NONE);
@@ -69,9 +71,11 @@ final class RollbackFieldsTest {
         assertThat(patch.metadata()).isEqualTo(metadata("old"));
     }
 
-    private static Rollback rollback(ConfigMetadata former, boolean isRecorded, ConfigContent content, ConfigMetadata now) {
+    private static Rollback rollback(
+            ConfigMetadata former, boolean isRecorded, ConfigContent content, ConfigMetadata now) {
         var stamp = new Configuration.AuditStamp(new Author("ann", ""), 1);
-        return new Rollback(new HistoryRow.Body(KEY, OLD, former, isRecorded),
+        return new Rollback(
+                new HistoryRow.Body(KEY, OLD, former, isRecorded),
                 Optional.of(new Configuration(KEY, 1, content, now, stamp, stamp)));
     }
 
