@@ -110,6 +110,13 @@ final class RetentionRuleTest {
     }
 
     @Test
+    void aScriptLeavesAtItsTimeoutAlsoBesideASilentNode() {
+        rule.recordSilentNodes(1, LOSS);
+        assertThat(judge(lost(provider, NO_HEARTBEAT, Kind.SCRIPT), HEARTBEAT_TIMEOUT))
+                .isEqualTo(Verdict.DEAD);
+    }
+
+    @Test
     void aNewServiceAtTheAddressEndsTheStayButAnOldServiceDoesNot() {
         registry.others.add(new Client(USERS, "10.0.0.1", "", true, 0, 0, false));
         assertThat(judge(lost(provider, CONNECTION_TIMED_OUT, Kind.STANDARD), 5_000))

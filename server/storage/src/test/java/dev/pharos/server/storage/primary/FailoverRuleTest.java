@@ -34,6 +34,7 @@ final class FailoverRuleTest {
     private static final Primary SECOND = new Primary(DATABASE, 0, 2, 11, false);
     private static final Primary GROUP = new Primary(DATABASE, 0, 1, GROUP_NAME, false);
     private static final Primary FOREIGN = new Primary(8, 0, 1, 11, false);
+    private static final Primary SUCCESSOR = new Primary(9, DATABASE, 1, 10, false);
     private static final Primary NONE = Primary.NONE;
 
     private static ServerState at(int address, Role role, Primary recorded, Data data) {
@@ -45,6 +46,11 @@ final class FailoverRuleTest {
         long name = role == MEMBER ? GROUP_NAME : 10 + address;
         var server = new Server("s" + address, role != READ_ONLY);
         return new ServerState(address, server, role, name, recorded, data, 0, writers);
+    }
+
+    private static ServerState behind(int address, long progress) {
+        var server = new Server("s" + address, true);
+        return new ServerState(address, server, PRIMARY, 10 + address, FIRST, BEHIND, progress, 0);
     }
 
     private static FailoverRule rule(int addresses, Primary primary, ServerState... servers) {
@@ -85,6 +91,26 @@ final class FailoverRuleTest {
                         "a promoted server that is behind",
                         rule(2, FIRST, at(1, PRIMARY, FIRST, BEHIND)),
                         refuse(1, FailoverRule.BEHIND)),
+                argumentSet(
+                        "the refusal names the server that lacks the fewest changes",
+                        rule(3, FIRST, behind(1, 4), behind(2, 5)),
+                        refuse(2, FailoverRule.BEHIND)),
+                argumentSet(
+                        "of two promoted servers, the one that knows the later failover",
+                        rule(
+                                3,
+                                FIRST,
+                                at(1, PRIMARY, FIRST, COMPLETE),
+                                at(2, PRIMARY, SECOND, COMPLETE)),
+                        "fail over 2"),
+                argumentSet(
+                        "a promoted server that has missed a failover",
+                        rule(3, SECOND, at(2, PRIMARY, FIRST, COMPLETE)),
+                        refuse(2, FailoverRule.BEHIND)),
+                argumentSet(
+                        "a promoted server whose database an operator has chosen instead",
+                        rule(3, SECOND, at(2, PRIMARY, SUCCESSOR, COMPLETE)),
+                        "fail over 2"),
                 argumentSet(
                         "a writable replica",
                         rule(2, FIRST, at(1, REPLICA, FIRST, COMPLETE)),
@@ -136,6 +162,10 @@ final class FailoverRuleTest {
                 argumentSet(
                         "a primary that is behind, to which another node writes",
                         rule(2, FIRST, at(0, PRIMARY, FIRST, BEHIND, 1)),
+                        "use 0"),
+                argumentSet(
+                        "the server at the only address has become a replica",
+                        rule(1, FIRST, at(0, REPLICA, FIRST, COMPLETE)),
                         "use 0"),
                 argumentSet(
                         "the only address has moved",
@@ -208,6 +238,14 @@ final class FailoverRuleTest {
                 argumentSet(
                         "a first start with two primaries that replicate from each other",
                         rule(2, NONE, at(0, REPLICA, NONE, EMPTY), at(1, REPLICA, NONE, EMPTY)),
+                        "fail over 0"),
+                argumentSet(
+                        "a first start with a replica of a read-only server",
+                        rule(2, NONE, at(0, REPLICA, NONE, EMPTY), at(1, READ_ONLY, NONE, EMPTY)),
+                        refuse(0, FailoverRule.REPLICA)),
+                argumentSet(
+                        "without a recorded primary, ReloadGuard decides about missing changes",
+                        rule(1, NONE, at(0, PRIMARY, NONE, BEHIND)),
                         "fail over 0"),
                 argumentSet(
                         "a first start while the first address is down",
