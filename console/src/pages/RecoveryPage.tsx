@@ -43,7 +43,7 @@ export default function RecoveryPage() {
   const { silentNodes = [], pendingClients = 0, overflowed = false } = preview.data ?? {};
   const gaps = [
     silentNodes.length > 0 &&
-      t('The list is incomplete, because these nodes did not answer or run an older release: {nodes}', {
+      t('The list is incomplete, because these nodes did not answer: {nodes}', {
         nodes: silentNodes.join(', '),
       }),
     pendingClients > 0 &&

@@ -45,7 +45,7 @@ export function UnseenNodes({ nodes }: { nodes: string[] }) {
   if (nodes.length === 0) return null;
   return (
     <div>
-      {t('These nodes do not answer or run an older release, so their clients are unknown: {nodes}', {
+      {t('These nodes do not answer, so their clients are unknown: {nodes}', {
         nodes: plain(nodes.join(', ')),
       })}
     </div>

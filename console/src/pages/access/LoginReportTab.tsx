@@ -23,7 +23,7 @@ const MODES: Record<ReportingNode['mode'], Text> = {
   'report-only': '{node} has recorded requests since {time}.',
   enforced: '{node} has recorded requests since {time}.',
   off: '{node} has recorded refusals since {time}. To also find the clients that would be refused if logins were required, set pharos.auth.report-only=true, and restart the node.',
-  unknown: '{node} has not answered. It is unreachable, or runs an earlier release.',
+  unknown: '{node} has not answered.',
 };
 
 const FULL: Text = '{node} has reached its limit of entries. Fix the listed clients, and then restart this node.';

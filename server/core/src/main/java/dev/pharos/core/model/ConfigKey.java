@@ -60,11 +60,8 @@ public record ConfigKey(Namespace namespace, String group, String dataId)
         return dataId.startsWith(CIPHER) || isCipherByGroup();
     }
 
-    /**
-     * Returns whether only the group marks the content as secret. Release 0.5.0 does not decrypt
-     * such a content.
-     */
-    public boolean isCipherByGroup() {
+    /** Returns whether only the group marks the content as secret. */
+    private boolean isCipherByGroup() {
         for (int i = 0; i < CIPHER_GROUPS.size(); i++) {
             if (group.startsWith(CIPHER_GROUPS.get(i))) {
                 return !dataId.startsWith(CIPHER);

@@ -54,7 +54,7 @@ public record ClusterStatus(
      * @param role a LEARNER is catching up and cannot vote yet. NONE means that the node is not a
      *     member yet.
      * @param applied the index of the last log entry that the node has applied
-     * @param resources null if the node does not answer, or runs an older release
+     * @param resources null if the node does not answer
      */
     public record ClusterNode(
             String address,

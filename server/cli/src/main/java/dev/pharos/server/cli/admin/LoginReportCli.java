@@ -143,10 +143,7 @@ public final class LoginReportCli implements Callable<Integer> {
                                     + " also find the clients that would be refused if logins"
                                     + " were required, set pharos.auth.report-only=true, and"
                                     + " restart the node.");
-            case UNKNOWN ->
-                    new Phrase(
-                            "The node {node} has not answered. It is unreachable, or runs"
-                                    + " an earlier release.");
+            case UNKNOWN -> new Phrase("The node {node} has not answered.");
         };
     }
 }

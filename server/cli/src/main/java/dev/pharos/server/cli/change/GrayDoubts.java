@@ -90,9 +90,7 @@ public record GrayDoubts(NodeCommand command) {
                 .forEach(lines::add);
         for (String node : gray.silentNodes()) {
             lines.add(
-                    new Phrase(
-                                    "  node {node} does not answer or runs an older"
-                                            + " release, so the clients may be there")
+                    new Phrase("  node {node} does not answer, so the clients may be there")
                             .with("node", node));
         }
         return lines;

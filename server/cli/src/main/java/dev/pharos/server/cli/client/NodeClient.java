@@ -91,8 +91,7 @@ public final class NodeClient {
     /**
      * The HTTP status and body that a node has returned.
      *
-     * @param error the message of a refusal in both languages. Nacos and older nodes do not send
-     *     it.
+     * @param error the message of a refusal in both languages. Nacos does not send it.
      */
     public record Response(int status, String body, Optional<Phrase> error, boolean isNotFound) {
 

@@ -199,8 +199,7 @@ final class ConfigRecoverCli implements Callable<Integer> {
             command.note(
                     new Phrase(
                                     "pharos: the result is incomplete, because these"
-                                            + " nodes did not answer or run an older release:"
-                                            + " {nodes}")
+                                            + " nodes did not answer: {nodes}")
                             .with("nodes", Phrase.list(preview.silentNodes())));
         }
         if (preview.pendingClients() > 0) {

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Compares this node's settings with the settings of the other members, and reports those that must
  * be equal but differ. Each member is asked once after each of its starts, because settings change
- * only with a restart. Members that run release 0.3.0 are not asked.
+ * only with a restart.
  *
  * <p>{@link #findings} blocks while it asks the members, and must not be called concurrently.
  */
@@ -61,7 +61,7 @@ final class SettingsComparison {
         Set<Long> runs = new HashSet<>();
         for (SeedStatus seed : observation.reportingOthers()) {
             Handshake node = seed.handshake().orElseThrow();
-            if (seed.details().isPresent() && !differences.containsKey(node.boot())) {
+            if (!differences.containsKey(node.boot())) {
                 ask(node);
             }
             runs.add(node.boot());

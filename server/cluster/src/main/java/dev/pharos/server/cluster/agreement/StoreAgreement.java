@@ -6,7 +6,6 @@ import dev.pharos.server.cluster.agreement.StoreRule.Match;
 import dev.pharos.server.cluster.agreement.StoreRule.Other;
 import dev.pharos.server.cluster.agreement.StoreRule.Verdict;
 import dev.pharos.server.cluster.report.ClusterObservation;
-import dev.pharos.server.cluster.report.NodeDetails;
 import dev.pharos.server.cluster.report.SeedStatus;
 import dev.pharos.server.cluster.report.StoreMark;
 import dev.pharos.server.cluster.report.StoreMark.Standing;
@@ -183,9 +182,11 @@ public final class StoreAgreement implements ClusterStore {
         }
         List<Other> others = new ArrayList<>();
         for (SeedStatus seed : now.get().reportingOthers()) {
-            Optional<StoreReport> store = seed.details().map(NodeDetails::store);
-            Match match = store.isPresent() ? match(store.get(), database) : Match.UNKNOWN;
-            others.add(new Other(seed.id().orElseThrow(), seed.seed().address(), store, match));
+            if (seed.details().isPresent()) {
+                StoreReport store = seed.details().orElseThrow().store();
+                Match match = match(store, database);
+                others.add(new Other(seed.id().orElseThrow(), seed.seed().address(), store, match));
+            }
         }
         decide(now.get(), others);
     }

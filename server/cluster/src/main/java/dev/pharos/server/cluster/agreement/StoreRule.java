@@ -11,7 +11,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -51,21 +50,21 @@ record StoreRule(
     /**
      * Another node and its configuration store.
      *
-     * @param store the node's description of its store, or empty if the node runs release 0.3.0
+     * @param store the node's description of its store
      * @param match the result of comparing the stores. It is {@code UNKNOWN} until the other node
      *     has confirmed that it uses the cluster's store.
      */
-    record Other(NodeId id, NodeAddress address, Optional<StoreReport> store, Match match) {
+    record Other(NodeId id, NodeAddress address, StoreReport store, Match match) {
         StoreMark mark() {
-            return store.map(StoreReport::mark).orElse(StoreMark.NONE);
+            return store.mark();
         }
 
         boolean hasLostDatabase() {
-            return !mark().isFolder() && store.filter(StoreReport::isLive).isEmpty();
+            return !mark().isFolder() && !store.isLive();
         }
 
         boolean isRefused() {
-            return store.filter(StoreReport::isRefused).isPresent();
+            return store.isRefused();
         }
     }
 
@@ -118,7 +117,7 @@ record StoreRule(
     }
 
     private static long databaseId(Other other) {
-        return other.store().orElseThrow().position().databaseId();
+        return other.store().position().databaseId();
     }
 
     private Verdict decideFirst() {
@@ -135,9 +134,6 @@ record StoreRule(
         }
         if (isSwitching()) {
             return new Verdict.Use(confirmed);
-        }
-        if (others.stream().anyMatch(other -> other.store().isEmpty())) {
-            return new Verdict.Use(Standing.ASSUMED);
         }
         return voters.contains(self) && isMajority(1 + reportingVoters().count()) && isMostNamed()
                 ? new Verdict.Use(confirmed)

@@ -284,13 +284,10 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
 
     /**
      * Returns the problem that a node reports about itself, or {@code NONE} if the node is healthy.
-     * The result is empty if the node has sent no status report recently, or runs an older release
-     * that does not report problems.
+     * The result is empty if the node has sent no status report recently.
      */
     Optional<NodeTrouble> troubleOf(NodeId node) {
-        return reports.of(node)
-                .filter(report -> report.sentAtMillis().isPresent())
-                .map(NodeReport::trouble);
+        return reports.of(node).map(NodeReport::trouble);
     }
 
     /**

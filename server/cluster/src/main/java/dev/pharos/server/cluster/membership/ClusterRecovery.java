@@ -208,9 +208,7 @@ final class ClusterRecovery {
                             new Phrase("{node} has not taken part ({reason})")
                                     .with("node", status.nameOf(node))
                                     .with("reason", Phrase.messageOf(StageFailures.cause(e))),
-                            new Phrase(
-                                    "if that node runs an earlier release, upgrade it."
-                                            + " Otherwise try again in a moment"))
+                            new Phrase("try again in a moment"))
                     .refusal();
         }
     }

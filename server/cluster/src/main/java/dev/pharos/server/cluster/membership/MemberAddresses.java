@@ -108,7 +108,7 @@ final class MemberAddresses {
 
     /**
      * Asks the reachable nodes who the members are, unless this node already knows all members. The
-     * answers of all other nodes are forgotten. Nodes of older releases do not answer.
+     * answers of all other nodes are forgotten.
      *
      * <p>New nodes and removed nodes must ask, because they receive no status reports. A new node
      * learns the addresses of members that are missing from its node list. A removed node learns

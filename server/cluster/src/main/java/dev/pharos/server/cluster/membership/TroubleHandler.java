@@ -211,8 +211,7 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
 
     /**
      * Returns whether another node has reported that it can serve clients, which shows that the
-     * outage does not affect all nodes. Returns false if that node runs an older release, which
-     * sends no such reports.
+     * outage does not affect all nodes.
      */
     private boolean isOutageKnownToBeOwn() {
         return view.now()

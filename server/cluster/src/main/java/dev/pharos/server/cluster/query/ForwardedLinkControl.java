@@ -82,11 +82,8 @@ public record ForwardedLinkControl(PeerNetwork peers, NodeId node) implements Li
         List<LinkProblem> problems = new ArrayList<>(problems(io, true));
         Names servicesThere = io.field(LinkStatus::servicesThere, ForwardedLinkControl::names);
         Optional<Clients> clients = io.optional(LinkStatus::clients, ForwardedLinkControl::clients);
-        List<MoveStep> checklist = List.of();
-        if (io.hasMore()) { // The status of release 0.4.0 ends here.
-            problems.addAll(problems(io, false));
-            checklist = io.list(LinkStatus::checklist, ForwardedLinkControl::step);
-        }
+        problems.addAll(problems(io, false));
+        List<MoveStep> checklist = io.list(LinkStatus::checklist, ForwardedLinkControl::step);
         io.codes();
         return new LinkStatus(
                 state,

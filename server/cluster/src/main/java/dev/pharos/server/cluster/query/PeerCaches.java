@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
-/** Asks another node about the caches of its clients. A query fails if that node runs 0.6.0. */
+/** Asks another node about the caches of its clients. */
 public record PeerCaches(PeerNetwork network, NodeId node) implements NodeCaches {
     private static final Duration HOLDERS_TIMEOUT = Duration.ofSeconds(5);
 

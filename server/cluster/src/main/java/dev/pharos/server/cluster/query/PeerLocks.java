@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
-/** Exchanges {@link LockFacts} between nodes. A query fails if the other node runs Pharos 0.4.0. */
+/** Exchanges {@link LockFacts} between nodes. */
 public final class PeerLocks {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final PeerQuery<List<Long>, List<LockFacts>> FACTS =

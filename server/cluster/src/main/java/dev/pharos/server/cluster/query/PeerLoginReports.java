@@ -13,14 +13,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
-/**
- * Exchanges login reports between nodes. A query fails if the other node runs an earlier release.
- */
+/** Exchanges login reports between nodes. */
 public final class PeerLoginReports {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
     private static final PeerQuery<LoginReport.Query, LoginReport> REPORT = report(3, true);
 
-    /** The query of older releases, whose entries have no ports. */
+    /** The query of release 0.7.0, whose entries have no ports. */
     private static final PeerQuery<LoginReport.Query, LoginReport> WITHOUT_PORTS = report(2, false);
 
     private static final Format<Phrase> FAILURE =

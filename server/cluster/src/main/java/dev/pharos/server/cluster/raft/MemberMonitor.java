@@ -130,7 +130,7 @@ final class MemberMonitor implements MemberHealth {
 
     /**
      * Starts an extra barrier if no recent heartbeat has carried a barrier. That happens after a
-     * start, a pause or an election, and under a leader of release 0.5.0.
+     * start, a pause or an election.
      */
     private void confirmIfOverdue() {
         if (log.progress.majority().isOverdue()

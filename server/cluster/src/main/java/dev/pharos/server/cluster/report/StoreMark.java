@@ -24,10 +24,7 @@ public record StoreMark(Standing standing, String address) {
     public enum Standing {
         /** The node has not used any store. */
         NONE,
-        /**
-         * The node assumes that the cluster uses this store. It cannot check that, because the
-         * other members run release 0.3.0 and do not report their store.
-         */
+        /** The node has used this store without a check. Only old data folders have this value. */
         ASSUMED,
         /** The node has confirmed that the cluster uses this store. */
         CONFIRMED,

@@ -19,7 +19,6 @@ import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.store.ClusterStore;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -27,7 +26,6 @@ import org.junit.jupiter.api.Test;
 final class StoreRuleTest {
     private static final List<NodeId> ALL = Stream.of("a", "b", "c").map(NodeId::new).toList();
     private static final NodeAddress SELF = new NodeAddress("127.0.0.1", 2);
-    private static final StoreMark OLD_RELEASE = new StoreMark(NONE, "0.3.0");
     private static final Verdict WAIT = new Verdict.Wait();
 
     private static StoreMark at(Standing standing, String address) {
@@ -52,8 +50,7 @@ final class StoreRuleTest {
                     new Other(
                             ALL.get(2 * others.size()),
                             new NodeAddress("127.0.0.1", 1 + 2 * others.size()),
-                            Optional.of(new StoreReport(mark, false, position, areLive))
-                                    .filter(_ -> !mark.equals(OLD_RELEASE)),
+                            new StoreReport(mark, false, position, areLive),
                             mark.isConfirmed() ? match : Match.UNKNOWN));
         }
         return others;
@@ -148,9 +145,7 @@ final class StoreRuleTest {
     }
 
     @Test
-    void storeIsOnlyAssumedBesideTheLastRelease() {
-        assertThat(decide("y", StoreMark.NONE, OLD_RELEASE, OLD_RELEASE)).isEqualTo(use(ASSUMED));
-        assertThat(decide("y", at(ASSUMED, "y"), OLD_RELEASE, at(MOVING, "x")))
-                .isEqualTo(refuse("x"));
+    void anAssumedStoreOfAnOldDataFolderIsChecked() {
+        assertThat(decide("y", at(ASSUMED, "y"), at(MOVING, "x"))).isEqualTo(refuse("x"));
     }
 }

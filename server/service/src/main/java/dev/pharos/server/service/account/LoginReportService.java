@@ -74,10 +74,7 @@ public record LoginReportService(
         }
     }
 
-    /**
-     * A {@link LoginReport.Mode}, or {@code UNKNOWN} for a node that is unreachable or runs an
-     * older release.
-     */
+    /** A {@link LoginReport.Mode}, or {@code UNKNOWN} for a node that has not answered. */
     public enum NodeMode implements JsonWord {
         OFF,
         REPORT_ONLY,

@@ -109,8 +109,8 @@ public record EffectService(
      * The effects of the publications that the nodes remember, newest first.
      *
      * @param since the time from which the nodes know all disconnects
-     * @param silentNodes the nodes that have not answered, or that run release 0.6.0. A client that
-     *     has moved to such a node is shown as disconnected.
+     * @param silentNodes the nodes that have not answered. A client that has moved to such a node
+     *     is shown as disconnected.
      */
     public record Effects(List<VersionEffect> versions, long since, List<String> silentNodes) {}
 

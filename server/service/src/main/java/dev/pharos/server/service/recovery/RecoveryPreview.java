@@ -11,8 +11,7 @@ import java.util.Optional;
  * The held configurations, with the versions that the applications have. It contains no contents.
  *
  * @param otherCount the number of held configurations that the selection leaves out
- * @param silentNodes the nodes that have not answered, or that run an older release. Their clients
- *     are missing.
+ * @param silentNodes the nodes that have not answered. Their clients are missing.
  * @param pendingClients the number of connected clients that have not listened again yet. Their
  *     contents are missing.
  * @param overflowed whether the limits of holds have left contents unprotected

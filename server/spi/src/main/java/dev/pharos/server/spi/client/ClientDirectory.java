@@ -254,9 +254,9 @@ public interface ClientDirectory {
     /** Returns the same clients as {@link #interests}, grouped by the node that serves them. */
     CompletionStage<List<NodeClients>> interestsByNode(List<String> ips);
 
-    /** Returns the push statistics of each node. Nodes that run an older release are left out. */
+    /** Returns the push statistics of each node. */
     CompletionStage<List<PushReport>> pushes();
 
-    /** Returns the resource usage of each node. Nodes that run an older release are left out. */
+    /** Returns the resource usage of each node. */
     CompletionStage<List<NodeResources>> resources();
 }

@@ -72,7 +72,7 @@ public record ListenPeriod(
             List<ListenPeriod> periods,
             List<String> workingRoutes) {}
 
-    /** Asks other nodes. The stage fails if the node is unreachable, or runs release 0.6.0. */
+    /** Asks other nodes. The stage fails if the node is unreachable. */
     public interface Peers {
         CompletionStage<Report> ask(NodeId node, Filter filter);
     }

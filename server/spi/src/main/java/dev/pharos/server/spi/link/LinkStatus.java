@@ -24,7 +24,7 @@ import java.util.TreeSet;
  * @param clients the clients of the other side, or empty if nobody has asked for them or the other
  *     side is unreachable
  * @param checklist the steps of a move away from the other side. It is empty if {@code clients} is
- *     empty, and if a node of release 0.4.0 runs the link.
+ *     empty.
  */
 public record LinkStatus(
         State state,

@@ -73,7 +73,6 @@ public final class RaftMember implements AutoCloseable {
      * larger chunk would delay heartbeats for longer than a full batch of log entries does.
      *
      * <p>Followers still ask for JRaft's default of 128 KiB, but this node sends a full chunk.
-     * Larger requests would slow down a 0.5.0 leader, which copies its buffer after each KiB.
      */
     private static final int SNAPSHOT_CHUNK_BYTES = 512 << 10;
 

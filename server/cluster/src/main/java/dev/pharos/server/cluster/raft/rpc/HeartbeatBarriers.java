@@ -25,7 +25,7 @@ import java.util.function.LongSupplier;
  *       only make T look older.
  * </ol>
  *
- * <p>The values travel in a protobuf field that JRaft and older releases ignore. Thread-safe.
+ * <p>The values travel in a protobuf field that JRaft ignores. Thread-safe.
  */
 public final class HeartbeatBarriers {
     private static final int FIELD = 1_000;
