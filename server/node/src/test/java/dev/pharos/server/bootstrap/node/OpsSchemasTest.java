@@ -408,7 +408,8 @@ final class OpsSchemasTest {
         call("POST /link", link);
         call("PUT /link", "name=old&graceSeconds=10");
         awaitText("GET /link", "", "\"canOverwrite\":true");
-        call("GET /link", "name=old&clients=true");
+        // The checklist appears after the link has also caught up with the instances.
+        awaitText("GET /link", "name=old&clients=true", "\"checklist\":[{");
         call("POST /link/overwrite", "name=old&configurations=*");
         call("DELETE /link", "name=old");
         check("GET /link/identity", node.ask("GET", "/v3/admin/ops/link/identity", ""));
