@@ -15,9 +15,6 @@ public sealed interface Fields<T> {
     /** Reads or writes the whole value with hand-written code. */
     T whole(BiConsumer<ByteWriter, T> write, Function<ByteReader, T> read);
 
-    /** Returns false if the data ends here, because an older release has written it. */
-    boolean hasMore();
-
     /** Reads or writes the codes of the earlier phrases. See {@link ByteWriter#codes}. */
     void codes();
 
@@ -68,11 +65,6 @@ public sealed interface Fields<T> {
         }
 
         @Override
-        public boolean hasMore() {
-            return in.hasMore();
-        }
-
-        @Override
         public void codes() {
             in.codes();
         }
@@ -91,11 +83,6 @@ public sealed interface Fields<T> {
         public T whole(BiConsumer<ByteWriter, T> write, Function<ByteReader, T> read) {
             write.accept(out, value);
             return value;
-        }
-
-        @Override
-        public boolean hasMore() {
-            return true;
         }
 
         @Override
