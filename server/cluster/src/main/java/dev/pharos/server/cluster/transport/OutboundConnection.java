@@ -202,7 +202,7 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
 
     /**
      * Reports the round trip of the last ping, and the part of it that neither node has caused. If
-     * the other node names no busy time, the delay of the network is unknown.
+     * the other node sends 0 as its busy time, the delay of the network is unknown.
      */
     private void handlePong(long otherBusyNanos) {
         if (awaitsPong) {

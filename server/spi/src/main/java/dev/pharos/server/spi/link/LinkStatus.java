@@ -21,8 +21,8 @@ import java.util.TreeSet;
  * @param problemCount the number of problems that need action
  * @param problems the first problems
  * @param servicesThere the services that still have their own instances on the other side
- * @param clients the clients of the other side, or empty if nobody has asked for them or the other
- *     side is unreachable
+ * @param clients the clients of the other side, or empty if nobody has asked for them, the link has
+ *     not caught up yet, or the other side is unreachable
  * @param checklist the steps of a move away from the other side. It is empty if {@code clients} is
  *     empty.
  */
