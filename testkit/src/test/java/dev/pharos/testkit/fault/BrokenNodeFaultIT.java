@@ -38,7 +38,7 @@ final class BrokenNodeFaultIT {
         try (NodeProcess node = NodeProcess.startWith(List.of(AGENT), folder);
                 NodeDebugger debugger = new NodeDebugger(agentPort(node));
                 TestHttp http = new TestHttp()) {
-            debugger.breakAt("dev.pharos.core.naming.EphemeralServices", "register");
+            debugger.breakAt("dev.pharos.core.naming.state.EphemeralServices", "register");
             var answer = http.sendAsync(register(node), BodyHandlers.ofString());
 
             debugger.throwThere("java.lang.InternalError");

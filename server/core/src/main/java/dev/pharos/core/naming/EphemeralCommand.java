@@ -82,7 +82,7 @@ public sealed interface EphemeralCommand {
 
         @Override
         public long bytes() {
-            return ServiceState.bytes(service) + ClientRegistration.bytes(client, instances);
+            return NamingSizes.ofService(service) + NamingSizes.ofRegistration(client, instances);
         }
     }
 
@@ -156,6 +156,6 @@ public sealed interface EphemeralCommand {
         }
     }
 
-    /** Runs the {@link ExpiryCheck}. Also removes services that have been empty for a long time. */
+    /** Runs the expiry check. Also removes services that have been empty for a long time. */
     record Sweep(long atMillis) implements EphemeralCommand {}
 }

@@ -60,7 +60,7 @@ public record HeartbeatPolicy(long intervalMillis, long timeoutMillis, long remo
     }
 
     /** Returns how long an instance stays healthy without a heartbeat. */
-    long healthyMillis() {
+    public long healthyMillis() {
         return Math.min(timeoutMillis, removalMillis);
     }
 

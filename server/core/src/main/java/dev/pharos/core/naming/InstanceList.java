@@ -62,7 +62,7 @@ public final class InstanceList extends AbstractList<Instance> {
      *
      * @param healthy the number of healthy persistent instances
      */
-    static InstanceList of(
+    public static InstanceList of(
             List<Instance> published,
             ImmutableTreeMap<ClientId, Instance> persistent,
             int healthy) {
@@ -78,7 +78,7 @@ public final class InstanceList extends AbstractList<Instance> {
      *
      * @param healthy the total number of healthy instances
      */
-    static InstanceList of(
+    public static InstanceList of(
             ImmutableTreeMap<Instance.Address, Instance> ephemeral,
             ImmutableTreeMap<ClientId, Instance> persistent,
             int healthy) {

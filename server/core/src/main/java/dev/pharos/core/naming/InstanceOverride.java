@@ -46,7 +46,7 @@ public record InstanceOverride(
                         1000,
                         Duration.ofMinutes(1).toMillis());
 
-        long millisFor(InstanceOverride override, boolean isSurplus) {
+        public long millisFor(InstanceOverride override, boolean isSurplus) {
             if (!override.disables()) {
                 return graceMillis;
             }
@@ -101,11 +101,11 @@ public record InstanceOverride(
         return new InstanceOverride(enabled, weight, metadata, shortLived);
     }
 
-    InstanceOverride withoutWeightAndMetadata() {
+    public InstanceOverride withoutWeightAndMetadata() {
         return new InstanceOverride(enabled, Optional.empty(), new TreeMap<>(), shortLived);
     }
 
-    InstanceOverride changeMetadata(Consumer<Map<String, String>> change) {
+    public InstanceOverride changeMetadata(Consumer<Map<String, String>> change) {
         NavigableMap<String, String> changed = new TreeMap<>(metadata);
         change.accept(changed);
         return withMetadata(changed);

@@ -71,7 +71,7 @@ public sealed interface PersistentCommand extends Command<Outcome> {
         }
 
         private long withService(long bytes) {
-            return ServiceState.bytes(service()) + bytes;
+            return NamingSizes.ofService(service()) + bytes;
         }
 
         @Override
@@ -233,7 +233,7 @@ public sealed interface PersistentCommand extends Command<Outcome> {
             return new AdjustOverride(service, target, enabled, weight, metadata, isShortLived);
         }
 
-        InstanceOverride applyTo(InstanceOverride before) {
+        public InstanceOverride applyTo(InstanceOverride before) {
             // A rollout script must not shorten the time for which a person has disabled an
             // address.
             boolean wasLasting = before.disables() && !before.shortLived();

@@ -1,7 +1,4 @@
-/**
- * Services, instances, heartbeats, instance selection and the settings that operators change at run
- * time.
- */
+/** Services, instances, and the commands that change them. */
 @NullMarked
 package dev.pharos.core.naming;
 

@@ -1,7 +1,7 @@
 package dev.pharos.core.replication;
 
 import dev.pharos.core.model.NodeId;
-import dev.pharos.core.naming.NamingState.Registrations.Registration;
+import dev.pharos.core.naming.state.NamingState.Registrations.Registration;
 
 /**
  * A replicated registration, together with the ids of the writes that created and last changed it.

@@ -13,7 +13,7 @@ import dev.pharos.core.naming.EphemeralCommand.Disconnect;
 import dev.pharos.core.naming.EphemeralCommand.Register;
 import dev.pharos.core.naming.EphemeralCommand.Sweep;
 import dev.pharos.core.naming.Instance;
-import dev.pharos.core.naming.NamingState;
+import dev.pharos.core.naming.state.NamingState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

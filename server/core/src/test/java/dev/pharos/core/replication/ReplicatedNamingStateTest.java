@@ -12,7 +12,7 @@ import dev.pharos.core.naming.EphemeralCommand.Register;
 import dev.pharos.core.naming.EphemeralCommand.Renew;
 import dev.pharos.core.naming.EphemeralCommand.Sweep;
 import dev.pharos.core.naming.Instance;
-import dev.pharos.core.naming.NamingState;
+import dev.pharos.core.naming.state.NamingState;
 import dev.pharos.core.replication.LiveNodes.Presence;
 import dev.pharos.core.replication.ReplicatedNamingState.AppliedCommand;
 import java.util.List;

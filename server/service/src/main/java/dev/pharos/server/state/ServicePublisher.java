@@ -2,8 +2,8 @@ package dev.pharos.server.state;
 
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.ServiceName;
-import dev.pharos.core.naming.NamingState;
 import dev.pharos.core.naming.ServiceView;
+import dev.pharos.core.naming.state.NamingState;
 import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.spi.client.EncodedValue;
 import java.util.LinkedHashMap;

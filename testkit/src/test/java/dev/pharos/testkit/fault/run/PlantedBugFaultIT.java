@@ -59,7 +59,7 @@ final class PlantedBugFaultIT {
             case NO_EMPTY_SERVICE, LIVE_INSTANCES_STAY ->
                     new Bug("pharos.registry.unconfirmed-max=0", FaultKind.RESTART_PROVIDERS_PROXY);
             case DEREGISTERED_INSTANCES_GO ->
-                    new Bug("core.naming.EphemeralServices.withdraw", FaultKind.SLOW_DISK);
+                    new Bug("core.naming.state.EphemeralServices.withdraw", FaultKind.SLOW_DISK);
             case ONE_HOLDER -> new Bug("core.lock.LockState.isFreeFor", FaultKind.KILL_LEADER);
             case LOCKS_COME_FREE ->
                     new Bug("server.service.lock.LeaseTimer.expireOverdue", FaultKind.KILL_LEADER);

@@ -3,7 +3,7 @@ package dev.pharos.server.cluster.replication;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
-import dev.pharos.core.naming.NamingState.Registrations.Registration;
+import dev.pharos.core.naming.state.NamingState.Registrations.Registration;
 import dev.pharos.core.replication.EphemeralSnapshot;
 import dev.pharos.core.replication.RegistrationKey;
 import dev.pharos.core.replication.ReplicaState;

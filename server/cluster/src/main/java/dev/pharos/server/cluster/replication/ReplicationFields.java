@@ -7,7 +7,7 @@ import dev.pharos.core.memory.SharedValues;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.naming.Instance;
-import dev.pharos.core.naming.NamingState.Registrations.Registration;
+import dev.pharos.core.naming.state.NamingState.Registrations.Registration;
 import dev.pharos.core.replication.Delta;
 import dev.pharos.core.replication.Digest;
 import dev.pharos.core.replication.LamportTimestamp;

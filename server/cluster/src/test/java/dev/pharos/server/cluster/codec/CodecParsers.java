@@ -2,7 +2,7 @@ package dev.pharos.server.cluster.codec;
 
 import dev.pharos.core.access.AccessState;
 import dev.pharos.core.config.ConfigState;
-import dev.pharos.core.naming.NamingState;
+import dev.pharos.core.naming.state.NamingState;
 import dev.pharos.server.fixtures.Parser;
 import dev.pharos.server.spi.log.Snapshottable.StateSnapshot;
 import java.nio.ByteBuffer;

@@ -9,7 +9,7 @@ import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
-import dev.pharos.core.naming.NamingState.Registrations.Registration;
+import dev.pharos.core.naming.state.NamingState.Registrations.Registration;
 import dev.pharos.core.replication.EphemeralSnapshot;
 import dev.pharos.core.replication.NodeIncarnation;
 import dev.pharos.core.replication.RegistrationKey;

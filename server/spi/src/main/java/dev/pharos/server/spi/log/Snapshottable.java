@@ -6,7 +6,7 @@ import dev.pharos.core.access.AccessState;
 import dev.pharos.core.access.AccessView;
 import dev.pharos.core.command.Subject;
 import dev.pharos.core.config.ConfigState;
-import dev.pharos.core.naming.NamingState;
+import dev.pharos.core.naming.state.NamingState;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;

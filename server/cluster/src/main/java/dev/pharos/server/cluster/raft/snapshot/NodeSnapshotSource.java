@@ -6,7 +6,7 @@ import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.link.Link;
 import dev.pharos.core.link.LinkState;
 import dev.pharos.core.link.LinkView;
-import dev.pharos.core.naming.NamingState;
+import dev.pharos.core.naming.state.NamingState;
 import dev.pharos.core.review.ReviewState;
 import dev.pharos.core.review.Safeguard;
 import dev.pharos.server.cluster.codec.StateSnapshotCodec;

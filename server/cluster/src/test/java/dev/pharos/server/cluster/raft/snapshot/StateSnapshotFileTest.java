@@ -7,7 +7,7 @@ import dev.pharos.core.access.AccessView;
 import dev.pharos.core.config.ConfigCommand.CreateNamespace;
 import dev.pharos.core.config.ConfigState;
 import dev.pharos.core.model.Namespace;
-import dev.pharos.core.naming.NamingState;
+import dev.pharos.core.naming.state.NamingState;
 import dev.pharos.server.spi.log.Snapshottable.StateSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;

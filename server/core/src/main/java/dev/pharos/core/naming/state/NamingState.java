@@ -1,4 +1,4 @@
-package dev.pharos.core.naming;
+package dev.pharos.core.naming.state;
 
 import dev.pharos.core.command.Outcome;
 import dev.pharos.core.contact.ClientInfo;
@@ -10,6 +10,14 @@ import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.ExpectedVersion;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.EphemeralCommand;
+import dev.pharos.core.naming.HeartbeatPolicy;
+import dev.pharos.core.naming.Instance;
+import dev.pharos.core.naming.InstanceOverride;
+import dev.pharos.core.naming.NamingSizes;
+import dev.pharos.core.naming.PersistentCommand;
+import dev.pharos.core.naming.ServiceDefinition;
+import dev.pharos.core.naming.ServiceView;
 import dev.pharos.core.naming.settings.NamingSetting;
 import dev.pharos.core.naming.settings.NamingSettings;
 import java.util.ArrayList;
@@ -40,7 +48,7 @@ public final class NamingState {
 
     private final MemoryTotal total = new MemoryTotal();
     private final SizedMap<ServiceName, ServiceState> services =
-            new SizedMap<>(total, (name, _) -> ServiceState.bytes(name));
+            new SizedMap<>(total, (name, _) -> NamingSizes.ofService(name));
     private final TreeSet<ServiceName> changed = new TreeSet<>();
     private final PersistentServices persistentServices =
             new PersistentServices(services, changed, total);

@@ -1,4 +1,4 @@
-package dev.pharos.core.naming;
+package dev.pharos.core.naming.state;
 
 import static dev.pharos.core.contact.Loss.NEVER;
 
@@ -9,6 +9,9 @@ import dev.pharos.core.contact.LossCause;
 import dev.pharos.core.memory.SharedTexts;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.naming.EphemeralCommand;
+import dev.pharos.core.naming.HeartbeatPolicy;
+import dev.pharos.core.naming.SilentClient;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

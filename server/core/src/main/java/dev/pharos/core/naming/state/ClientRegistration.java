@@ -1,11 +1,13 @@
-package dev.pharos.core.naming;
+package dev.pharos.core.naming.state;
 
 import dev.pharos.core.contact.Loss;
 import dev.pharos.core.contact.LossCause;
 import dev.pharos.core.contact.Returns;
-import dev.pharos.core.memory.MemorySize;
 import dev.pharos.core.model.ClientId;
-import dev.pharos.core.naming.NamingState.Registrations.Registration;
+import dev.pharos.core.naming.HeartbeatPolicy;
+import dev.pharos.core.naming.Instance;
+import dev.pharos.core.naming.InstanceOverride;
+import dev.pharos.core.naming.state.NamingState.Registrations.Registration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -41,15 +43,6 @@ final class ClientRegistration {
                 instances.isEmpty()
                         ? HeartbeatPolicy.DEFAULT
                         : HeartbeatPolicy.of(instances.getFirst().metadata());
-    }
-
-    /** Returns the memory that a registration uses. */
-    static long bytes(ClientId client, List<Instance> instances) {
-        long sum = 3 * MemorySize.NODE + MemorySize.of(client.value());
-        for (Instance instance : instances) {
-            sum += instance.bytes();
-        }
-        return sum;
     }
 
     /** Returns a copy of this registration with the given instances. */

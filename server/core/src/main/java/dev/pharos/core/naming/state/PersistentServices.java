@@ -1,4 +1,4 @@
-package dev.pharos.core.naming;
+package dev.pharos.core.naming.state;
 
 import dev.pharos.core.memory.MemoryTotal;
 import dev.pharos.core.memory.SizedMap;
@@ -8,7 +8,10 @@ import dev.pharos.core.model.Fault.Topic;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
-import dev.pharos.core.naming.NamingState.Snapshot.DurableService;
+import dev.pharos.core.naming.Instance;
+import dev.pharos.core.naming.InstanceCluster;
+import dev.pharos.core.naming.InstanceOverride;
+import dev.pharos.core.naming.PersistentCommand;
 import dev.pharos.core.naming.PersistentCommand.AdjustOverride;
 import dev.pharos.core.naming.PersistentCommand.ChangeSetting;
 import dev.pharos.core.naming.PersistentCommand.CreateService;
@@ -22,7 +25,9 @@ import dev.pharos.core.naming.PersistentCommand.RemoveService;
 import dev.pharos.core.naming.PersistentCommand.Unpersist;
 import dev.pharos.core.naming.PersistentCommand.UpdateCluster;
 import dev.pharos.core.naming.PersistentCommand.UpdateService;
+import dev.pharos.core.naming.ServiceDefinition;
 import dev.pharos.core.naming.settings.EffectiveNamingSettings;
+import dev.pharos.core.naming.state.NamingState.Snapshot.DurableService;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;

@@ -1,7 +1,8 @@
-package dev.pharos.core.naming;
+package dev.pharos.core.naming.state;
 
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.Instance;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;

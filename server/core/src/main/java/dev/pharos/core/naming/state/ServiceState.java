@@ -1,13 +1,19 @@
-package dev.pharos.core.naming;
+package dev.pharos.core.naming.state;
 
 import dev.pharos.core.memory.ImmutableTreeMap;
-import dev.pharos.core.memory.MemorySize;
 import dev.pharos.core.memory.MemoryTotal;
 import dev.pharos.core.memory.SizedMap;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.ServiceName;
-import dev.pharos.core.naming.NamingState.Registrations.Registration;
-import dev.pharos.core.naming.NamingState.Snapshot.DurableService;
+import dev.pharos.core.naming.CopyMark;
+import dev.pharos.core.naming.Instance;
+import dev.pharos.core.naming.InstanceList;
+import dev.pharos.core.naming.InstanceOverride;
+import dev.pharos.core.naming.NamingSizes;
+import dev.pharos.core.naming.ServiceDefinition;
+import dev.pharos.core.naming.ServiceView;
+import dev.pharos.core.naming.state.NamingState.Registrations.Registration;
+import dev.pharos.core.naming.state.NamingState.Snapshot.DurableService;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -68,14 +74,9 @@ final class ServiceState {
                 new SizedMap<>(
                         total,
                         (client, registration) ->
-                                ClientRegistration.bytes(client, registration.instances));
+                                NamingSizes.ofRegistration(client, registration.instances));
         this.persistent = new SizedMap<>(total, (_, instance) -> instance.bytes());
         this.overrides = new SizedMap<>(total, (_, override) -> override.bytes());
-    }
-
-    /** Returns the memory used by a service without any data. */
-    static long bytes(ServiceName name) {
-        return 6 * MemorySize.NODE + MemorySize.of(name.toString());
     }
 
     /** Returns the explicit definition, or null if the service has none. */

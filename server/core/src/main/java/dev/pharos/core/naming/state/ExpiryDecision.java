@@ -1,4 +1,4 @@
-package dev.pharos.core.naming;
+package dev.pharos.core.naming.state;
 
 import dev.pharos.core.contact.LossCause;
 import dev.pharos.core.contact.Verdict;

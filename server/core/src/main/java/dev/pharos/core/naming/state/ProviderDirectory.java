@@ -1,4 +1,4 @@
-package dev.pharos.core.naming;
+package dev.pharos.core.naming.state;
 
 import dev.pharos.core.contact.Endpoint;
 import dev.pharos.core.contact.Provider;
@@ -6,6 +6,9 @@ import dev.pharos.core.contact.Witness;
 import dev.pharos.core.memory.SizedMap;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.CopyMark;
+import dev.pharos.core.naming.Instance;
+import dev.pharos.core.naming.ServiceDefinition;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

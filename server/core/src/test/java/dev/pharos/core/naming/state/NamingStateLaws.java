@@ -1,4 +1,4 @@
-package dev.pharos.core.naming;
+package dev.pharos.core.naming.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,16 +6,22 @@ import dev.pharos.core.law.Seeds;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.EphemeralCommand.Deregister;
 import dev.pharos.core.naming.EphemeralCommand.Disconnect;
 import dev.pharos.core.naming.EphemeralCommand.Register;
 import dev.pharos.core.naming.EphemeralCommand.Renew;
 import dev.pharos.core.naming.EphemeralCommand.Sweep;
+import dev.pharos.core.naming.Instance;
+import dev.pharos.core.naming.InstanceOverride;
+import dev.pharos.core.naming.PersistentCommand;
 import dev.pharos.core.naming.PersistentCommand.CreateService;
 import dev.pharos.core.naming.PersistentCommand.OverrideInstances;
 import dev.pharos.core.naming.PersistentCommand.Persist;
 import dev.pharos.core.naming.PersistentCommand.RemoveService;
 import dev.pharos.core.naming.PersistentCommand.Unpersist;
+import dev.pharos.core.naming.ServiceDefinition;
+import dev.pharos.core.naming.ServiceView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,11 @@
-package dev.pharos.core.naming;
+package dev.pharos.core.naming.state;
 
 import dev.pharos.core.memory.ImmutableTreeMap;
 import dev.pharos.core.model.ClientId;
+import dev.pharos.core.naming.CopyMark;
+import dev.pharos.core.naming.Instance;
+import dev.pharos.core.naming.InstanceList;
+import dev.pharos.core.naming.InstanceOverride;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

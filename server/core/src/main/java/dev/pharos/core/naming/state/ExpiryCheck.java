@@ -1,4 +1,4 @@
-package dev.pharos.core.naming;
+package dev.pharos.core.naming.state;
 
 import dev.pharos.core.contact.Evidence;
 import dev.pharos.core.contact.Loss;
@@ -12,6 +12,11 @@ import dev.pharos.core.contact.Witnesses;
 import dev.pharos.core.memory.SizedMap;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.EphemeralCommand;
+import dev.pharos.core.naming.HeartbeatPolicy;
+import dev.pharos.core.naming.Instance;
+import dev.pharos.core.naming.SilentClient;
+import dev.pharos.core.naming.UnconfirmedInstance;
 import dev.pharos.core.naming.UnconfirmedInstance.Reason;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package dev.pharos.core.naming;
+package dev.pharos.core.naming.state;
 
 import static dev.pharos.core.contact.ConnectionEnd.BROKEN;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,11 +14,19 @@ import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.CopyMark;
+import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.EphemeralCommand.Disconnect;
 import dev.pharos.core.naming.EphemeralCommand.Register;
 import dev.pharos.core.naming.EphemeralCommand.Renew;
 import dev.pharos.core.naming.EphemeralCommand.Sweep;
-import dev.pharos.core.naming.NamingState.Registrations.Registration;
+import dev.pharos.core.naming.HeartbeatPolicy;
+import dev.pharos.core.naming.Instance;
+import dev.pharos.core.naming.PersistentCommand;
+import dev.pharos.core.naming.ServiceDefinition;
+import dev.pharos.core.naming.SilentClient;
+import dev.pharos.core.naming.UnconfirmedInstance;
+import dev.pharos.core.naming.state.NamingState.Registrations.Registration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

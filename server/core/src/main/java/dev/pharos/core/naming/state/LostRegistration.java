@@ -1,9 +1,13 @@
-package dev.pharos.core.naming;
+package dev.pharos.core.naming.state;
 
 import dev.pharos.core.contact.Loss;
 import dev.pharos.core.contact.LossCause;
 import dev.pharos.core.contact.LostProvider;
 import dev.pharos.core.model.ClientId;
+import dev.pharos.core.naming.HeartbeatPolicy;
+import dev.pharos.core.naming.Instance;
+import dev.pharos.core.naming.SilentClient;
+import dev.pharos.core.naming.UnconfirmedInstance;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Collectors;

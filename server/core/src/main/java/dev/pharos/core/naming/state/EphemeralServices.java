@@ -1,4 +1,4 @@
-package dev.pharos.core.naming;
+package dev.pharos.core.naming.state;
 
 import dev.pharos.core.command.Outcome;
 import dev.pharos.core.contact.ClientInfo;
@@ -13,13 +13,17 @@ import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.EphemeralCommand.Deregister;
 import dev.pharos.core.naming.EphemeralCommand.Disconnect;
 import dev.pharos.core.naming.EphemeralCommand.Register;
 import dev.pharos.core.naming.EphemeralCommand.Renew;
 import dev.pharos.core.naming.EphemeralCommand.Sweep;
-import dev.pharos.core.naming.NamingState.Registrations.Registration;
-import dev.pharos.core.naming.NamingState.Registrations.ServiceRegistrations;
+import dev.pharos.core.naming.Instance;
+import dev.pharos.core.naming.PublishedService;
+import dev.pharos.core.naming.SilentClient;
+import dev.pharos.core.naming.state.NamingState.Registrations.Registration;
+import dev.pharos.core.naming.state.NamingState.Registrations.ServiceRegistrations;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
