@@ -1,5 +1,5 @@
 # Container image of a node, built from the sources; see docs/containers.md.
-#   docker build -t pharos:0.7.0 .
+#   docker build -t pharos:0.8.0 .
 # deploy/Dockerfile makes the same image from an archive.
 FROM node:26-bookworm-slim AS node
 

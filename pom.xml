@@ -5,7 +5,7 @@
 
     <groupId>dev.pharos</groupId>
     <artifactId>pharos</artifactId>
-    <version>0.7.0</version>
+    <version>0.8.0</version>
     <packaging>pom</packaging>
     <name>Pharos</name>
     <description>A service registry and configuration centre that Nacos clients can use unchanged.</description>

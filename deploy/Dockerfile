@@ -1,10 +1,10 @@
 # Container image of a node, built from the archive with a Java runtime; see docs/containers.md.
 # The last word is the folder of the archive; ./pharos package writes it to target:
-#   docker build -f deploy/Dockerfile -t pharos:0.7.0 target
+#   docker build -f deploy/Dockerfile -t pharos:0.8.0 target
 # On ARM, add --build-arg PLATFORM=linux-aarch64.
 FROM debian:12-slim AS unpacked
 
-ARG VERSION=0.7.0
+ARG VERSION=0.8.0
 ARG PLATFORM=linux-x86_64
 ADD pharos-server-${VERSION}-${PLATFORM}.tar.gz /home/
 RUN mv "/home/pharos-server-${VERSION}" /home/nacos

@@ -4,7 +4,7 @@
 name: pharos-cluster
 
 x-node: &node
-  image: pharos:0.7.0
+  image: pharos:0.8.0
   pull_policy: never # an image of this name in a registry is somebody else's
   depends_on:
     mysql:
