@@ -89,7 +89,8 @@ final class ArchiveReader {
      * Reads an archive. A file larger than {@code contentMaxBytes} is not unpacked.
      *
      * <p>Fails with {@code TooLarge}, before unpacking anything, if the archive exceeds a limit.
-     * Fails with {@code Invalid} if the zip is damaged or its metadata cannot be read.
+     * Fails with {@code Invalid} if the zip is damaged, if a file name is not UTF-8, or if the
+     * metadata cannot be read.
      */
     static Contents read(byte[] archive, int contentMaxBytes) {
         return new ArchiveReader(archive, contentMaxBytes).contents();

@@ -7,13 +7,9 @@ import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.text.TextEncoding;
-import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.charset.Charset;
-import java.nio.charset.CharsetEncoder;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32;
@@ -26,8 +22,7 @@ import java.util.zip.ZipEntry;
  * APPNOTE.TXT.
  *
  * <p>The JDK's readers are not suitable. {@code ZipFile} needs a file on disk. {@code
- * ZipInputStream} does not report which names have an unknown encoding, does not detect a truncated
- * zip, and knows a file's size only after unpacking it.
+ * ZipInputStream} does not detect a truncated zip, and knows a file's size only after unpacking it.
  */
 public final class ZipReader {
     private static final int END = 0x06054b50;
@@ -94,16 +89,11 @@ public final class ZipReader {
         return headers.size();
     }
 
-    /** Returns the files, without folders. */
+    /** Returns the files, without folders. Fails with {@code Invalid} if a name is not UTF-8. */
     public List<PackedFile> files() {
-        Charset codePage = codePage();
         List<PackedFile> files = new ArrayList<>();
         for (int header : headers) {
-            String name =
-                    unicodeName(header)
-                            .orElseGet(() -> new String(rawName(header), codePage))
-                            .replace('\\', '/')
-                            .replaceFirst("^(\\.?/)++", "");
+            String name = name(header).replace('\\', '/').replaceFirst("^(\\.?/)++", "");
             if (!name.isEmpty() && !name.endsWith("/")) {
                 files.add(new PackedFile(name, header));
             }
@@ -212,74 +202,24 @@ public final class ZipReader {
         return Optional.empty();
     }
 
-    private byte[] rawName(int header) {
-        byte[] name = new byte[u16(header + 28)];
-        zip.get(header + HEADER_LENGTH, name);
-        return name;
+    private String name(int header) {
+        ByteBuffer stored =
+                unicodePath(header)
+                        .orElseGet(() -> zip.slice(header + HEADER_LENGTH, u16(header + 28)));
+        byte[] name = new byte[stored.remaining()];
+        stored.get(name);
+        return TextEncoding.utf8(name).orElseThrow(() -> notUtf8(name));
     }
 
     /**
-     * Returns a file's name if the zip declares the name as UTF-8, either with a flag or in an
-     * extra field. Otherwise returns empty.
+     * Returns Info-ZIP's Unicode path field, which has the name in UTF-8 if the header has the name
+     * in a code page.
      */
-    private Optional<String> unicodeName(int header) {
-        if ((u16(header + 8) & UTF8_FLAG) != 0) {
-            return Optional.of(new String(rawName(header), UTF_8));
-        }
+    private Optional<ByteBuffer> unicodePath(int header) {
         int start = 1 + Integer.BYTES; // The name follows a version byte and a checksum.
         return field(header, UNICODE_NAME_FIELD)
-                .filter(field -> field.limit() > start)
-                .map(field -> UTF_8.decode(field.position(start)).toString());
-    }
-
-    /**
-     * Guesses the encoding of the names that are not marked as UTF-8. macOS and Linux write UTF-8.
-     * Windows writes the code page of the system language.
-     */
-    private Charset codePage() {
-        ByteArrayOutputStream all = new ByteArrayOutputStream();
-        for (int header : headers) {
-            if (unicodeName(header).isEmpty()) {
-                all.writeBytes(rawName(header));
-                all.write('\n');
-            }
-        }
-        byte[] names = all.toByteArray();
-        Charset gbk = Charset.forName("GBK");
-        String utf8 = new String(names, UTF_8);
-        if (Arrays.equals(utf8.getBytes(UTF_8), names)) {
-            // The bytes are valid UTF-8, but short GBK (Chinese) names can look like UTF-8 by
-            // chance. Choose GBK if decoding as UTF-8 gives unusual characters and decoding as GBK
-            // gives Chinese text.
-            boolean isName = utf8.chars().allMatch(ZipReader::isUsualInNames);
-            return isName || !isChinese(names) ? UTF_8 : gbk;
-        }
-        return isChinese(names) ? gbk : Charset.forName("IBM850");
-    }
-
-    /**
-     * Returns whether a character is common in file names. Most characters from U+0180 to U+058F
-     * count as uncommon, because they typically appear when a GBK name is misread as UTF-8. The
-     * usual accents and Greek and Cyrillic letters in that range count as common.
-     */
-    private static boolean isUsualInNames(int c) {
-        boolean isAccent = c >= 0x300 && c < 0x330;
-        boolean isGreekOrCyrillic = (c >= 0x386 && c < 0x3CF) || (c >= 0x400 && c < 0x460);
-        return c < 0x180 || c >= 0x590 || isAccent || isGreekOrCyrillic;
-    }
-
-    /** Needs one common Chinese character, because almost any bytes are valid GBK. */
-    private static boolean isChinese(byte[] names) {
-        CharsetEncoder common = Charset.forName("GB2312").newEncoder();
-        return TextEncoding.decode(names, Charset.forName("GBK"))
-                .filter(
-                        text ->
-                                text.chars()
-                                        .anyMatch(
-                                                one ->
-                                                        Character.isIdeographic(one)
-                                                                && common.canEncode((char) one)))
-                .isPresent();
+                .filter(field -> (u16(header + 8) & UTF8_FLAG) == 0 && field.limit() > start)
+                .map(field -> field.position(start));
     }
 
     private int u16(int at) {
@@ -288,6 +228,15 @@ public final class ZipReader {
 
     private long u32(int at) {
         return Integer.toUnsignedLong(zip.getInt(at));
+    }
+
+    private static FaultException notUtf8(byte[] name) {
+        return FaultException.invalid(
+                new Phrase("name of a file in the zip"),
+                new String(name, UTF_8),
+                new Phrase(
+                        "a name in UTF-8; create the zip again with UTF-8 names, for example with"
+                                + " 7z a -mcu=on"));
     }
 
     private static FaultException damaged() {

@@ -21,6 +21,8 @@ import dev.pharos.server.service.config.transfer.ConfigImportService.Entry;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.text.Normalizer;
@@ -30,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
@@ -194,29 +197,14 @@ final class ConfigArchiveTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "UTF-8, 订单, ''",
-        "UTF-8, größe, export/",
-        "GBK, 订单, 导出/",
-        "GBK, 系统, ./",
-        "GBK, 系統, ./",
-        "IBM850, größe, a\\b\\"
-    })
-    void readsNamesAndFoldersAsSystemsWriteThem(String encoding, String dataId, String folder)
-            throws Exception {
+    @CsvSource({"订单, ''", "größe, export/", "订单, 导出/", "系统, ./", "größe, a\\b\\"})
+    void readsNamesAndFoldersAsSystemsWriteThem(String dataId, String folder) throws Exception {
         for (boolean isListed : new boolean[] {true, false}) {
             Map<String, byte[]> files = new LinkedHashMap<>();
             String separator = folder.contains("\\") ? "\\" : "/";
             // ISO 8859-1 writes the bytes as they are, and does not mark the name as UTF-8.
-            UnaryOperator<String> raw =
-                    name ->
-                            new String(
-                                    (folder + name).getBytes(Charset.forName(encoding)),
-                                    ISO_8859_1);
-            String written =
-                    encoding.equals("UTF-8")
-                            ? Normalizer.normalize(dataId, Normalizer.Form.NFD)
-                            : dataId;
+            UnaryOperator<String> raw = name -> new String(bytes(folder + name), ISO_8859_1);
+            String written = Normalizer.normalize(dataId, Normalizer.Form.NFD);
             files.put(raw.apply("G" + separator), new byte[0]);
             files.put(raw.apply("G" + separator + written), bytes("x"));
             files.put(raw.apply(".DS_Store"), new byte[] {0, 0, -1});
@@ -235,6 +223,48 @@ final class ConfigArchiveTest {
                     .hasSize(3)
                     .allMatch(remark -> remark.kind() == FileRemark.Kind.IGNORED);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"GBK, 订单", "IBM850, größe"})
+    void refusesNamesInACodePage(String encoding, String dataId) throws Exception {
+        byte[] archive = zip(Map.of("G/" + dataId, bytes("x")), Charset.forName(encoding));
+
+        assertThatThrownBy(() -> read(archive))
+                .isInstanceOf(FaultException.class)
+                .hasMessageStartingWith("name of a file in the zip: G/")
+                .hasMessageContaining("create the zip again with UTF-8 names");
+    }
+
+    /** The bytes of this Armenian name are also valid GBK for common Chinese characters. */
+    @Test
+    void readsAnUnmarkedNameAsUtf8() throws Exception {
+        String raw = new String(bytes("G/հայ"), ISO_8859_1);
+
+        assertThat(read(zip(Map.of(raw, bytes("x")), ISO_8859_1)).entries())
+                .extracting(Entry::dataId)
+                .containsExactly("հայ");
+    }
+
+    @Test
+    void readsANameInACodePageFromItsUnicodePathField() throws Exception {
+        Charset gbk = Charset.forName("GBK");
+        ZipEntry entry = new ZipEntry("G/订单");
+        byte[] name = bytes(entry.getName());
+        CRC32 checksum = new CRC32();
+        checksum.update(entry.getName().getBytes(gbk));
+        ByteBuffer field = ByteBuffer.allocate(9 + name.length).order(ByteOrder.LITTLE_ENDIAN);
+        field.putShort((short) 0x7075).putShort((short) (5 + name.length));
+        entry.setExtra(field.put((byte) 1).putInt((int) checksum.getValue()).put(name).array());
+        ByteArrayOutputStream archive = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(archive, gbk)) {
+            zip.putNextEntry(entry);
+            zip.write('x');
+        }
+
+        assertThat(read(archive.toByteArray()).entries())
+                .extracting(Entry::dataId)
+                .containsExactly("订单");
     }
 
     @ParameterizedTest
