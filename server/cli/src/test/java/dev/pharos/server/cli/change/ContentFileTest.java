@@ -48,6 +48,13 @@ final class ContentFileTest {
     }
 
     @Test
+    void aMarkedUtf8FileIsNotGarbledByTheOption(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("a.yml"), "\uFEFFname: café1");
+
+        assertThat(withEncoding("GBK").read(file)).isEqualTo("\uFEFFname: café1");
+    }
+
+    @Test
     void aByteOrderMarkWinsOverTheOption(@TempDir Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve("a.yml"), "café", Charset.forName("UTF-16"));
 
