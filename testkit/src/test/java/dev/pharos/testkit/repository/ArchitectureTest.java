@@ -1,5 +1,6 @@
 package dev.pharos.testkit.repository;
 
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
@@ -13,9 +14,13 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
+import dev.pharos.core.model.Catalogue;
+import dev.pharos.server.httpclient.OutgoingRequest;
 import dev.pharos.server.service.layout.InternalConfig;
 import dev.pharos.server.service.layout.Layout;
 import dev.pharos.server.service.layout.Layouts;
+import java.net.Socket;
+import java.net.URL;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -404,6 +409,52 @@ final class ArchitectureTest {
         checkLibrary("org.postgresql..", STORAGE_DIALECT);
         checkLibrary("org.yaml.snakeyaml..", API, TEXT);
         checkLibrary("com.github.difflib..", CLI);
+    }
+
+    @Test
+    void onlyOneClassSetsUpAnHttpClient() {
+        noClasses()
+                .that()
+                .resideInAnyPackage(CORE, SERVER)
+                .and()
+                // Catalogue opens the URLs of resources in the jars.
+                .doNotBelongToAnyOf(OutgoingRequest.class, Catalogue.class)
+                .should()
+                .callMethodWhere(
+                        describe(
+                                "it opens a URL",
+                                call ->
+                                        call.getTargetOwner().isEquivalentTo(URL.class)
+                                                && call.getName().matches("open.*|getContent")))
+                .orShould()
+                .dependOnClassesThat()
+                .resideInAPackage("java.net.http..")
+                .orShould()
+                .dependOnClassesThat()
+                .haveNameMatching("io\\.netty\\..*\\.Http(ClientCodec|RequestEncoder)")
+                .because("OutgoingRequest is the HTTP client")
+                .check(CLASSES);
+    }
+
+    /**
+     * Keeps out HTTP clients that are written by hand. {@code HttpPost} and {@code SocketProber}
+     * must connect to a checked address. The other listed classes do not speak HTTP/1.1.
+     */
+    @Test
+    void onlyKnownClassesOpenSockets() {
+        noClasses()
+                .that()
+                .resideInAPackage(SERVER)
+                .and()
+                .haveNameNotMatching(
+                        ".*\\.(HttpPost|SocketProber|GrpcProbe|GrpcPortCheck|Callee|Relay)")
+                .should()
+                .callConstructorWhere(
+                        describe(
+                                "it creates a socket",
+                                call -> call.getTargetOwner().isEquivalentTo(Socket.class)))
+                .because("OutgoingRequest is the HTTP client")
+                .check(CLASSES);
     }
 
     @Test

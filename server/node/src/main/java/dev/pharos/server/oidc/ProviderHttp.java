@@ -6,8 +6,9 @@ import com.nimbusds.oauth2.sdk.http.HTTPRequest;
 import com.nimbusds.oauth2.sdk.http.HTTPResponse;
 import dev.pharos.core.model.ForeignText;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.httpclient.OutgoingRequest;
+import dev.pharos.server.httpclient.OutgoingRequest.Route;
 import dev.pharos.server.spi.PhrasedException;
-import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings;
 import dev.pharos.server.spi.login.IdentityProvider;
@@ -15,18 +16,15 @@ import dev.pharos.server.spi.login.SignInException;
 import dev.pharos.server.tls.TrustFile;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.SocketTimeoutException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.channels.UnresolvedAddressException;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import javax.net.ssl.SSLContext;
+import java.util.TreeMap;
+import javax.net.ssl.SSLSocketFactory;
 
 /**
  * Sends requests to the provider, and reports its problems as findings. Thread-safe.
@@ -36,16 +34,20 @@ import javax.net.ssl.SSLContext;
  */
 final class ProviderHttp {
     /** The time for a whole exchange, from connecting to the last byte of the answer. */
-    private static final int TIMEOUT_SECONDS = 5;
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private static final int ANSWER_MAX_KB = 256;
 
     private final Findings findings;
-    private final Optional<SSLContext> tls;
+    private final OutgoingRequest.Options options;
 
     ProviderHttp(Optional<TrustFile> trusted, Findings findings) throws IOException {
         this.findings = findings;
-        this.tls = trusted.isPresent() ? Optional.of(trusted.get().context()) : Optional.empty();
+        Optional<SSLSocketFactory> tls =
+                trusted.isPresent()
+                        ? Optional.of(trusted.get().context().getSocketFactory())
+                        : Optional.empty();
+        this.options = new OutgoingRequest.Options(Route.PROXY, TIMEOUT, TIMEOUT, tls);
     }
 
     HTTPResponse get(URI address) throws SignInException {
@@ -76,63 +78,54 @@ final class ProviderHttp {
     HTTPResponse sendQuietly(HTTPRequest request) throws PhrasedException {
         // Nimbus' own client reads answers without a limit, and its timeout restarts with each
         // byte.
-        HttpClient.Builder builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
-        tls.ifPresent(builder::sslContext);
-        HttpClient client = builder.build();
         try {
-            var body = BodyHandlers.limiting(BodyHandlers.ofString(UTF_8), ANSWER_MAX_KB << 10);
-            var pending = client.sendAsync(converted(request), body);
-            return converted(pending.get(TIMEOUT_SECONDS, TimeUnit.SECONDS));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            return converted(
+                    converted(request)
+                            .sendInTime(Thread::startVirtualThread, ProviderHttp::checkSize));
+        } catch (IOException | RuntimeException e) {
             throw new PhrasedException(reason(e));
-        } catch (ExecutionException | TimeoutException | RuntimeException e) {
-            throw new PhrasedException(reason(StageFailures.cause(e)));
-        } finally {
-            client.shutdownNow();
         }
     }
 
-    private static HttpRequest converted(HTTPRequest request) {
-        HttpRequest.Builder builder =
-                HttpRequest.newBuilder(request.getURI())
-                        .header("Accept", "application/json, */*;q=0.5")
-                        .method(
-                                request.getMethod().name(),
-                                request.getBody() == null
-                                        ? BodyPublishers.noBody()
-                                        : BodyPublishers.ofString(request.getBody()));
+    private OutgoingRequest converted(HTTPRequest request) throws IOException {
+        Map<String, String> headers = new TreeMap<>();
+        headers.put("Accept", "application/json, */*;q=0.5");
+        headers.put("Connection", "close");
         request.getHeaderMap()
-                .forEach((name, values) -> values.forEach(one -> builder.header(name, one)));
-        return builder.build();
+                .forEach((name, values) -> headers.put(name, String.join(", ", values)));
+        byte[] body = Objects.requireNonNullElse(request.getBody(), "").getBytes(UTF_8);
+        return new OutgoingRequest(
+                options, request.getMethod().name(), request.getURI(), headers, body);
     }
 
-    private static HTTPResponse converted(HttpResponse<String> answer) {
-        var response = new HTTPResponse(answer.statusCode());
-        for (var header : answer.headers().map().entrySet()) {
-            response.setHeader(header.getKey(), header.getValue().toArray(String[]::new));
-        }
+    private static HTTPResponse converted(OutgoingRequest.Response answer) {
+        var response = new HTTPResponse(answer.status());
+        answer.headers()
+                .forEach((name, values) -> response.setHeader(name, values.toArray(String[]::new)));
         response.setBody(answer.body());
         return response;
     }
 
-    @SuppressWarnings("checkstyle:errorText") // The JDK never translates this text.
-    private static Phrase reason(Throwable failure) {
-        if (failure instanceof TimeoutException) {
-            return new Phrase("no complete answer within {seconds} seconds")
-                    .with("seconds", TIMEOUT_SECONDS);
+    private static void checkSize(long bytes) throws PhrasedException {
+        if (bytes > ANSWER_MAX_KB << 10) {
+            throw new PhrasedException(
+                    new Phrase("the answer is larger than {size} KB").with("size", ANSWER_MAX_KB));
         }
-        // Java's client has no types for the following failures, and often no message.
-        if (String.valueOf(failure.getMessage()).startsWith("body exceeds capacity")) {
-            return new Phrase("the answer is larger than {size} KB").with("size", ANSWER_MAX_KB);
-        }
-        if (failure instanceof ConnectException && failure.getMessage() == null) {
-            return StageFailures.root(failure) instanceof UnresolvedAddressException
-                    ? new Phrase("the host name cannot be resolved")
-                    : new Phrase("the connection was refused");
-        }
-        return ForeignText.of(
-                failure.getClass().getSimpleName() + ": " + failure.getMessage(), failure);
+    }
+
+    private static Phrase reason(Exception failure) {
+        return switch (failure) {
+            case PhrasedException own -> own.phrase();
+            case SocketTimeoutException _ ->
+                    new Phrase("no complete answer within {seconds} seconds")
+                            .with("seconds", TIMEOUT.toSeconds());
+            case UnknownHostException _ -> new Phrase("the host name cannot be resolved");
+            case ConnectException _ -> new Phrase("the connection was refused");
+            default ->
+                    ForeignText.of(
+                            failure.getClass().getSimpleName() + ": " + failure.getMessage(),
+                            failure);
+        };
     }
 
     SignInException unreachable(URI address, Phrase reason) {

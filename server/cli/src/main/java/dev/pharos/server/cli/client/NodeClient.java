@@ -11,6 +11,9 @@ import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.ResultCode;
 import dev.pharos.server.cli.output.Words;
+import dev.pharos.server.httpclient.OutgoingRequest;
+import dev.pharos.server.httpclient.OutgoingRequest.Route;
+import dev.pharos.server.httpclient.OutgoingRequest.SizeLimit;
 import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.tls.ClientTls;
 import java.io.IOException;
@@ -43,21 +46,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An HTTP client for one node. It uses {@link HttpURLConnection}, which starts faster than the
- * JDK's newer client.
- */
+/** An HTTP client for one node. */
 public final class NodeClient {
     private static final Phrase CLIENT_CERTIFICATE =
             new Phrase("if the node requires a client certificate, add --cert FILE and --key FILE");
 
     private static final int PAGE = 500;
-    private static final int CONNECT_MILLIS = 3_000;
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
 
     /** After each such period without an answer, the client checks that the node is alive. */
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -65,6 +64,7 @@ public final class NodeClient {
     /** The time after which the client gives up, even if the node is alive. */
     private static final Duration ANSWER_MAX = Duration.ofMinutes(15);
 
+    private static final Duration READ_TIMEOUT = ANSWER_MAX.plus(PATIENCE);
     private static final Duration HEALTH_CHECK = Duration.ofSeconds(15);
     private static final String LIVENESS = "/v1/console/health/liveness";
     private static final String USUAL_CONTEXT = "/nacos";
@@ -94,6 +94,10 @@ public final class NodeClient {
      * @param error the message of a refusal in both languages. Nacos does not send it.
      */
     public record Response(int status, String body, Optional<Phrase> error, boolean isNotFound) {
+
+        private static Response of(OutgoingRequest.Response response) {
+            return of(response.status(), response.body());
+        }
 
         /**
          * Reads an answer that may be a coded error. The node wraps a plain-text error of the API
@@ -303,28 +307,18 @@ public final class NodeClient {
     public Response change(
             String method, String path, Map<String, String> query, String type, byte[] body)
             throws IOException {
-        HttpURLConnection connection = open(method, path + "?" + Forms.encode(query));
-
-        connection.setRequestProperty("Content-Type", type);
-        connection.setDoOutput(true);
-        connection.setFixedLengthStreamingMode(body.length);
+        String target = path + "?" + Forms.encode(query);
+        OutgoingRequest request =
+                request(method, target, Map.of("Content-Type", type), body, READ_TIMEOUT)
+                        .withoutRetry();
         try {
-            whileAlive(
-                    () -> {
-                        connection.connect();
-                        return connection;
-                    });
+            whileAlive(request::connect);
         } catch (IOException e) {
             throw silent(e);
         }
         Response response;
         try {
-            response =
-                    whileAlive(
-                            () -> {
-                                connection.getOutputStream().write(body);
-                                return Response.of(connection.getResponseCode(), body(connection));
-                            });
+            response = Response.of(whileAlive(() -> request.send(SizeLimit.NONE)));
         } catch (IOException e) {
             throw new OutcomeUnknownException(
                     new Phrase("{node} has not answered: {reason}")
@@ -430,15 +424,15 @@ public final class NodeClient {
      * error.
      */
     public void download(String method, String path, Path to) throws IOException {
-        HttpURLConnection connection = open(method, path);
+        OutgoingRequest request = request(method, path, Map.of(), new byte[0], READ_TIMEOUT);
         if (method.equals("POST")) {
-            connection.setDoOutput(true);
-            connection.setFixedLengthStreamingMode(0);
+            request.withoutRetry();
         }
         Response refusal;
         try {
-            if (whileAlive(connection::getResponseCode) == HttpURLConnection.HTTP_OK) {
-                try (InputStream body = connection.getInputStream();
+            int status = whileAlive(request::start);
+            if (status == HttpURLConnection.HTTP_OK) {
+                try (InputStream body = request.responseBody();
                         OutputStream out = Files.newOutputStream(to)) {
                     body.transferTo(out);
                 } catch (IOException e) {
@@ -450,7 +444,9 @@ public final class NodeClient {
                 }
                 return;
             }
-            refusal = Response.of(connection.getResponseCode(), body(connection));
+            try (InputStream body = request.responseBody()) {
+                refusal = Response.of(status, new String(body.readAllBytes(), UTF_8));
+            }
             if (isAtRoot(refusal)) {
                 download(method, path, to);
                 return;
@@ -461,55 +457,46 @@ public final class NodeClient {
         throw refused(refusal);
     }
 
-    private HttpURLConnection open(String method, String path) throws IOException {
-        var connection = (HttpURLConnection) URI.create(base + path).toURL().openConnection();
-        if (tls.isPresent() && connection instanceof HttpsURLConnection encrypted) {
-            encrypt(encrypted, tls.get());
-        }
-        connection.setConnectTimeout(CONNECT_MILLIS);
-        connection.setReadTimeout((int) ANSWER_MAX.plus(PATIENCE).toMillis());
-        connection.setRequestMethod(method);
-        connection.setRequestProperty(HttpCall.ERRORS_HEADER, HttpCall.CODED_ERRORS);
+    private OutgoingRequest request(
+            String method, String path, Map<String, String> headers, byte[] body, Duration timeout)
+            throws IOException {
+        Map<String, String> all = new TreeMap<>(headers);
+        all.putIfAbsent(HttpCall.ERRORS_HEADER, HttpCall.CODED_ERRORS);
         if (!token.isEmpty()) {
-            connection.setRequestProperty("Authorization", "Bearer " + token);
+            all.putIfAbsent("Authorization", "Bearer " + token);
         }
-        return connection;
+        var options =
+                new OutgoingRequest.Options(
+                        Route.PROXY_AND_REDIRECTS, CONNECT_TIMEOUT, timeout, sockets());
+        return new OutgoingRequest(options, method, URI.create(base + path), all, body);
     }
 
-    private void encrypt(HttpsURLConnection connection, ClientTls certificates) throws IOException {
-        SSLSocketFactory made = sockets;
-        if (made == null) {
-            made = isOwnNode ? certificates.unverifiedSockets() : certificates.sockets();
-            sockets = made; // All requests share one factory, so that they reuse the TLS session.
+    /** All requests share one factory, so that they reuse the TLS session. */
+    private Optional<SSLSocketFactory> sockets() throws IOException {
+        if (sockets == null && tls.isPresent() && base.startsWith("https:")) {
+            sockets = isOwnNode ? tls.get().unverifiedSockets() : tls.get().sockets();
         }
-        connection.setSSLSocketFactory(made);
-        if (isOwnNode) {
-            connection.setHostnameVerifier((_, _) -> true);
-        }
+        return Optional.ofNullable(sockets);
     }
 
     /** Sends a request whose path already has its query. The form may be empty. */
     public Response ask(String method, String path, Map<String, String> headers, String form)
             throws IOException {
         try {
-            HttpURLConnection connection = open(method, path);
-            headers.forEach(connection::setRequestProperty);
-            Response response =
-                    whileAlive(
-                            () -> {
-                                if (!form.isEmpty()) {
-                                    connection.setDoOutput(true);
-                                    connection.setRequestProperty("Content-Type", Forms.TYPE);
-                                    connection.getOutputStream().write(form.getBytes(UTF_8));
-                                }
-                                return Response.of(connection.getResponseCode(), body(connection));
-                            });
-            String warning = connection.getHeaderField(DataAge.HEADER);
-            if (warning != null) {
+            Map<String, String> all = new TreeMap<>(headers);
+            if (!form.isEmpty()) {
+                all.put("Content-Type", Forms.TYPE);
+            }
+            OutgoingRequest request =
+                    request(method, path, all, form.getBytes(UTF_8), READ_TIMEOUT);
+            OutgoingRequest.Response answer = whileAlive(() -> request.send(SizeLimit.NONE));
+            Optional<String> warning = answer.header(DataAge.HEADER);
+            if (warning.isPresent()) {
                 staleWarning.accept(
-                        Phrase.computed(language -> translated(connection, language, warning)));
+                        Phrase.computed(language -> translated(answer, language, warning.get())));
                 staleWarning = _ -> {};
             }
+            Response response = Response.of(answer);
             return isAtRoot(response) ? ask(method, path, headers, form) : response;
         } catch (IOException e) {
             throw silent(e);
@@ -562,21 +549,20 @@ public final class NodeClient {
     /** Returns whether the node answers a health check, with any status. */
     private boolean isAlive() {
         try {
-            HttpURLConnection check = open("GET", LIVENESS);
-            check.setReadTimeout((int) HEALTH_CHECK.toMillis());
-            var _ = body(check);
+            request("GET", LIVENESS, Map.of(), new byte[0], HEALTH_CHECK).send(SizeLimit.NONE);
             return true;
         } catch (IOException _) {
             return false;
         }
     }
 
-    private static String translated(HttpURLConnection answer, Language language, String warning) {
-        String sent =
-                language.isEnglish()
-                        ? null
-                        : answer.getHeaderField(DataAge.translatedHeader(language));
-        return sent == null ? warning : URLDecoder.decode(sent, UTF_8);
+    private static String translated(
+            OutgoingRequest.Response answer, Language language, String warning) {
+        return language.isEnglish()
+                ? warning
+                : answer.header(DataAge.translatedHeader(language))
+                        .map(sent -> URLDecoder.decode(sent, UTF_8))
+                        .orElse(warning);
     }
 
     /**
@@ -671,14 +657,5 @@ public final class NodeClient {
             remedy = new Phrase("check that the node's certificate is valid for this host name");
         }
         return new Phrase("{reason} ({remedy})").with("reason", reason).with("remedy", remedy);
-    }
-
-    private static String body(HttpURLConnection connection) throws IOException {
-        try (InputStream body =
-                connection.getResponseCode() < HttpURLConnection.HTTP_BAD_REQUEST
-                        ? connection.getInputStream()
-                        : connection.getErrorStream()) {
-            return body == null ? "" : new String(body.readAllBytes(), UTF_8);
-        }
     }
 }

@@ -126,7 +126,7 @@ final class ConfigIndex {
         while (true) {
             try {
                 return pages.all(path(), search(), pageSize, "pageItems", this::listed);
-            } catch (CountedBody.TooLargeException e) {
+            } catch (LinkTransport.TooLargeException e) {
                 if (pageSize == 1) {
                     throw e;
                 }

@@ -1,24 +1,25 @@
 package dev.pharos.server.remote.link;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.api.grpc.GrpcClient;
 import dev.pharos.server.api.http.Forms;
+import dev.pharos.server.httpclient.OutgoingRequest;
+import dev.pharos.server.httpclient.OutgoingRequest.Route;
 import dev.pharos.server.spi.BufferBudget;
 import dev.pharos.server.spi.PhrasedException;
-import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.tls.TrustedCertificates;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.SocketTimeoutException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeoutException;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import javax.net.ssl.SSLException;
 
 /**
@@ -29,64 +30,73 @@ final class LinkTransport implements Transport {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
+    /**
+     * The pieces of a response, their concatenation and the text are in memory at the same time.
+     */
+    private static final int COPIES = 3;
+
     private final BufferBudget responses;
     private final String base;
-    private final HttpClient client;
+    private final OutgoingRequest.Options options;
+    private final ExecutorService exchanges = Executors.newVirtualThreadPerTaskExecutor();
+
+    /** Signals that a response does not fit into memory. A smaller response may fit. */
+    static final class TooLargeException extends PhrasedException {
+        private static final long serialVersionUID = 1;
+
+        TooLargeException(Phrase message) {
+            super(message);
+        }
+    }
 
     LinkTransport(String base, TrustedCertificates trusted, BufferBudget responses)
             throws IOException {
         this.responses = responses;
         this.base = base;
-        this.client =
-                HttpClient.newBuilder()
-                        .version(HttpClient.Version.HTTP_1_1)
-                        .proxy(HttpClient.Builder.NO_PROXY)
-                        .connectTimeout(CONNECT_TIMEOUT)
-                        .sslContext(trusted.context())
-                        .executor(Runnable::run)
-                        .build();
+        var tls = Optional.of(trusted.context().getSocketFactory());
+        this.options = new OutgoingRequest.Options(Route.DIRECT, CONNECT_TIMEOUT, TIMEOUT, tls);
     }
 
     @Override
     public RemoteHttp.Response send(
             String method, String target, Map<String, String> headers, String form)
             throws IOException {
-        HttpRequest.Builder request =
-                HttpRequest.newBuilder(URI.create(base + target))
-                        .header("User-Agent", RemoteHttp.AGENT)
-                        .method(
-                                method,
-                                form.isEmpty()
-                                        ? BodyPublishers.noBody()
-                                        : BodyPublishers.ofString(form));
+        Map<String, String> all = new TreeMap<>(headers);
+        all.putIfAbsent("User-Agent", RemoteHttp.AGENT);
         if (!form.isEmpty()) {
-            request.header("Content-Type", Forms.TYPE);
+            all.put("Content-Type", Forms.TYPE);
         }
-        headers.forEach(request::header);
-        CompletableFuture<HttpResponse<String>> pending;
+        var request =
+                new OutgoingRequest(
+                        options, method, URI.create(base + target), all, form.getBytes(UTF_8));
+        if (method.equals("POST")) {
+            // A repeated compare-and-set would be refused, although the first one has succeeded.
+            request.withoutRetry();
+        }
         try (BufferBudget.Holding holding = responses.holding()) {
-            pending = client.sendAsync(request.build(), _ -> new CountedBody(holding));
-            StageFailures.awaitQuietly(pending, TIMEOUT);
+            var response = request.sendInTime(exchanges, bytes -> reserve(holding, bytes));
+            return new RemoteHttp.Response(response.status(), response.body());
+        } catch (IOException e) {
+            throw e instanceof TooLargeException ? e : new PhrasedException(describe(e), e);
         }
-        if (pending.state() == Future.State.SUCCESS) {
-            return new RemoteHttp.Response(
-                    pending.resultNow().statusCode(), pending.resultNow().body());
-        }
-        Throwable cause =
-                pending.state() == Future.State.FAILED
-                        ? StageFailures.cause(pending.exceptionNow())
-                        : new TimeoutException();
-        pending.cancel(true);
-        throw cause instanceof CountedBody.TooLargeException large
-                ? large
-                : new PhrasedException(describe(cause), cause);
     }
 
-    private static Phrase describe(Throwable failure) {
-        return switch (failure) {
-            case TimeoutException _, HttpTimeoutException _ ->
-                    new Phrase("the server has not answered in time");
+    private static void reserve(BufferBudget.Holding holding, long bytes) throws TooLargeException {
+        if (bytes > GrpcClient.RESPONSE_MAX_BYTES) {
+            throw new TooLargeException(
+                    new Phrase(
+                                    "the server's response is larger than {limit} MB, which is the"
+                                            + " limit for the heap of this node")
+                            .with("limit", GrpcClient.RESPONSE_MAX_BYTES >> 20));
+        }
+        if (!holding.resize(COPIES * bytes)) {
+            throw new TooLargeException(holding.budget().overload().phrase());
+        }
+    }
 
+    private static Phrase describe(IOException failure) {
+        return switch (failure) {
+            case SocketTimeoutException _ -> new Phrase("the server has not answered in time");
             case ConnectException _ -> new Phrase("the connection was refused");
             case SSLException _ ->
                     new Phrase(
@@ -99,8 +109,9 @@ final class LinkTransport implements Transport {
         };
     }
 
+    /** Aborts the running requests, and refuses further requests. */
     @Override
     public void close() {
-        client.shutdownNow();
+        exchanges.shutdownNow();
     }
 }

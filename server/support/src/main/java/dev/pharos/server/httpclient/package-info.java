@@ -1,0 +1,5 @@
+/** The HTTP client of the nodes and of the command line. */
+@NullMarked
+package dev.pharos.server.httpclient;
+
+import org.jspecify.annotations.NullMarked;
