@@ -25,7 +25,6 @@ export type EventReason = { message: string } & (
         | 'REQUEST_ELSEWHERE'
         | 'CHECK_ELSEWHERE'
         | 'CONTACT_BACK'
-        | 'PORT_REFUSED'
         | 'UNCONFIRMED_TOO_LONG'
         | 'REMOVED_BY_OPERATOR'
         | 'ENOUGH_CONFIRMED';

@@ -96,8 +96,6 @@ export function reasonInWords(reason: EventReason, t: Translate): string {
       return t(LOST_CONTACTS[reason.cause]);
     case 'CONTACT_BACK':
       return t('The contact with its client is back');
-    case 'PORT_REFUSED':
-      return t('The contact with its client was lost, and its port refuses connections');
     case 'UNCONFIRMED_TOO_LONG':
       return t('It was unconfirmed for the longest allowed time');
     case 'REMOVED_BY_OPERATOR':

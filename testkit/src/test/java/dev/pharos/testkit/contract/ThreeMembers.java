@@ -97,8 +97,7 @@ final class ThreeMembers implements AutoCloseable {
                                 seedWatcher,
                                 stateFile,
                                 () -> {},
-                                new ClusterMembership.Memory(
-                                        StateMemoryLimits.NONE, StateMemoryLimits.NONE),
+                                StateMemoryLimits.NONE,
                                 HttpProbe.NONE),
                         ClusterMembership.Timing.standard(PORT_OFFSET));
         RaftLog log =

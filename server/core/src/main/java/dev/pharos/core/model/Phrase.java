@@ -74,7 +74,7 @@ public final class Phrase {
         this(new Message(new Catalogue.Key("", english)), null);
     }
 
-    /** Creates a phrase from the two texts that release 0.4.0 sends. */
+    /** Creates a phrase from fixed texts. Other languages get the English text. */
     public Phrase(String english, String chinese) {
         this(new Fixed(english, chinese), null);
     }

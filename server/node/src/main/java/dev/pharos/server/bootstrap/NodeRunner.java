@@ -15,7 +15,6 @@ import dev.pharos.server.bootstrap.ports.HostAddressDetector;
 import dev.pharos.server.bootstrap.ports.TlsPorts;
 import dev.pharos.server.bootstrap.process.IdleHeapTrimmer;
 import dev.pharos.server.bootstrap.process.OpenFileLimit;
-import dev.pharos.server.bootstrap.process.ProcessMemory;
 import dev.pharos.server.bootstrap.process.ProductVersion;
 import dev.pharos.server.bootstrap.services.FirstAdmin;
 import dev.pharos.server.bootstrap.settings.AuthSettings;
@@ -25,7 +24,6 @@ import dev.pharos.server.bootstrap.storage.DatabaseStorage;
 import dev.pharos.server.bootstrap.storage.DurableStorage;
 import dev.pharos.server.bootstrap.storage.StoreMarkFile;
 import dev.pharos.server.cluster.agreement.StoreAgreement;
-import dev.pharos.server.cluster.membership.ClusterMembership;
 import dev.pharos.server.cluster.raft.RaftSettings;
 import dev.pharos.server.cluster.report.StoreMark;
 import dev.pharos.server.diagnosis.FindingRegistry;
@@ -64,12 +62,6 @@ final class NodeRunner implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos");
 
     private static final int IGNORED_NAMED_MAX = 3;
-
-    /**
-     * The assumed heap size of nodes with an older Pharos release, which do not report their memory
-     * limits. 247 MB is the usable heap with {@code -Xmx256m} and the serial collector.
-     */
-    private static final long ASSUMED_HEAP = 247L << 20;
 
     private final Deque<Closeable> closing = new ArrayDeque<>();
     private final Banner banner;
@@ -164,21 +156,6 @@ final class NodeRunner implements AutoCloseable {
     }
 
     /**
-     * Returns this node's memory limits, and the assumed limits of nodes with an older Pharos
-     * release. Those nodes do not report their limits.
-     *
-     * <p>They are assumed to have this node's heap size if an operator has set it, and 256 MB
-     * otherwise.
-     */
-    private static ClusterMembership.Memory memory(Settings settings) {
-        ProcessMemory memory = ProcessMemory.ofThisProcess();
-        ComponentSettings componentSettings = new ComponentSettings(settings);
-        long assumed = memory.isHeapSet() ? memory.heapMax() : ASSUMED_HEAP;
-        return new ClusterMembership.Memory(
-                componentSettings.memory(memory.heapMax()), componentSettings.memory(assumed));
-    }
-
-    /**
      * Returns where this node stored its configurations when it last ran as a cluster member: in
      * the data folder or in a database.
      */
@@ -213,7 +190,10 @@ final class NodeRunner implements AutoCloseable {
                         lastStore,
                         new StoreMarkFile(folder));
         var compared =
-                new ClusterRuntime.Compared(memory(settings), store, SharedSettings.of(settings));
+                new ClusterRuntime.Compared(
+                        new ComponentSettings(settings).memory(Runtime.getRuntime().maxMemory()),
+                        store,
+                        SharedSettings.of(settings));
         ClusterRuntime cluster =
                 new ClusterRuntime(
                         runtime, plan, folder.clusterState(), new NodeId(id), compared, findings);

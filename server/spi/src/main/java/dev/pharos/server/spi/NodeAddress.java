@@ -6,8 +6,8 @@ import dev.pharos.core.model.IpAddresses;
  * The host and HTTP port of a node. The address may change, so nodes are identified by their node
  * id instead.
  *
- * <p>All spellings of an IPv6 address are equal. The given spelling is kept, because nodes of
- * release 0.5.0 compare it as text.
+ * <p>All spellings of an IPv6 address are equal. The given spelling is kept, because the proof of
+ * the cluster's secret signs the address as text.
  *
  * @param host a host name, an IPv4 address, or an IPv6 address without brackets
  */

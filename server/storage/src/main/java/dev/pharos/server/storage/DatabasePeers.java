@@ -14,7 +14,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.LongConsumer;
@@ -55,18 +54,11 @@ public record DatabasePeers(
      * @param use answers {@link #askServers}
      */
     public void serve(
-            Consumer<OptionalLong> onHint,
-            LongSupplier revision,
-            Function<OptionalLong, ServerUse> use) {
+            LongConsumer onHint, LongSupplier revision, Function<OptionalLong, ServerUse> use) {
         network.handle(
                 Topic.DATABASE_CHANGE,
                 (_, hint) -> {
-                    // Release 0.5.0 sends empty hints, and ignores the content of the hints that it
-                    // receives.
-                    onHint.accept(
-                            hint.length < Long.BYTES
-                                    ? OptionalLong.empty()
-                                    : OptionalLong.of(decode(hint)));
+                    onHint.accept(decode(hint));
                     return CompletableFuture.completedStage(NOTHING);
                 });
         network.handle(

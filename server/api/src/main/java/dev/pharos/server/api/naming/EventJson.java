@@ -125,8 +125,6 @@ record EventJson(Function<NodeId, String> nodeNames) {
             case CHECK_ELSEWHERE ->
                     "caused by a health check, but this node does not know the details";
             case CONTACT_BACK -> "the contact with its client is back";
-            case PORT_REFUSED ->
-                    "the contact with its client was lost, and its port refuses connections";
             case UNCONFIRMED_TOO_LONG -> "it was unconfirmed for the longest allowed time";
             case REMOVED_BY_OPERATOR -> "an operator has removed the unconfirmed instances";
             case ENOUGH_CONFIRMED ->

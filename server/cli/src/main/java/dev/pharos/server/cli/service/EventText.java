@@ -116,10 +116,6 @@ final class EventText {
             case "CHECK_ELSEWHERE" -> new Phrase("a health check with an unknown result");
             case "CONTACT_LOST" -> lostContact(reason.text("cause", ""));
             case "CONTACT_BACK" -> new Phrase("the contact with its client is back");
-            case "PORT_REFUSED" ->
-                    new Phrase(
-                            "the contact with its client was lost, and its port"
-                                    + " refuses connections");
             case "UNCONFIRMED_TOO_LONG" ->
                     new Phrase("it was unconfirmed for the longest allowed time");
             case "REMOVED_BY_OPERATOR" ->

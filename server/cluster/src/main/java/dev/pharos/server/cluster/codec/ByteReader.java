@@ -101,9 +101,9 @@ public final class ByteReader {
         return Phrase.computed(language -> language.text(all.get(index)));
     }
 
-    /** Reads what {@link ByteWriter#codes} has written. Release 0.4.0 sends no codes. */
+    /** Reads what {@link ByteWriter#codes} has written. */
     public void codes() {
-        List<String> codes = hasMore() ? each(ByteReader::text) : List.of();
+        List<String> codes = each(ByteReader::text);
         for (int i = 0; i < Math.min(codes.size(), phrases.size()); i++) {
             phrases.set(i, Phrase.decode(codes.get(i)));
         }

@@ -74,10 +74,7 @@ public final class ByteWriter {
         room(other.size()).put(other.bytes.array(), 0, other.size());
     }
 
-    /**
-     * Writes the English text of a phrase, which release 0.4.0 reads. {@link #codes} adds its code
-     * later.
-     */
+    /** Writes the English text of a phrase. {@link #codes} adds its code later. */
     public void english(Phrase phrase) {
         text(phrase.english());
         pendingCodes.add(phrase);
@@ -85,7 +82,7 @@ public final class ByteWriter {
 
     /**
      * Writes the codes of all phrases that {@link #english} has written. Call this at the end of a
-     * message, where release 0.4.0 has stopped reading.
+     * message.
      */
     public void codes() {
         each(pendingCodes, (_, phrase) -> text(phrase.encode()));

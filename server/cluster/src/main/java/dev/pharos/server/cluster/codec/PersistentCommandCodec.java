@@ -35,7 +35,7 @@ final class PersistentCommandCodec {
     static final Format<NavigableMap<Instance.Address, InstanceOverride>> OVERRIDES =
             Format.map(NamingFields.ADDRESS, PersistentCommandCodec::override);
 
-    /** Also stores which overrides are short-lived. Release 0.5.0 cannot read this format. */
+    /** Also stores which overrides are short-lived. */
     static final Format<NavigableMap<Instance.Address, InstanceOverride>> MARKED_OVERRIDES =
             Format.map(NamingFields.ADDRESS, PersistentCommandCodec::markedOverride);
 

@@ -47,7 +47,7 @@ public final class StateSnapshotCodec {
     // AccessCodec uses the kinds 9 to 12.
     static final int LEVEL = 13;
     private static final int RECEIPT = 14;
-    // A service with a short-lived override. Other services keep the kind that 0.5.0 reads.
+    // A service with a short-lived override. All other services have the kind SERVICE.
     private static final int MARKED_SERVICE = 31;
 
     private static final Format<ConfigView> VIEWS =

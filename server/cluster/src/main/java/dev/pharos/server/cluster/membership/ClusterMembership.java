@@ -62,7 +62,7 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
     private final Handshake self;
     private final SeedListWatcher seedWatcher;
     private final ClusterStateFile stateFile;
-    private final Memory memory;
+    private final StateMemoryLimits memory;
     private final Timing timing;
     private final NodeReports reports;
     private final MemberAddresses addresses;
@@ -142,16 +142,8 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
             SeedListWatcher seedWatcher,
             ClusterStateFile stateFile,
             FoundingHook foundingHook,
-            Memory memory,
+            StateMemoryLimits memory,
             HttpProbe probe) {}
-
-    /**
-     * The memory that is available for replicated state.
-     *
-     * @param own the limits of this node
-     * @param assumed the limits to assume for a node that does not report its limits
-     */
-    public record Memory(StateMemoryLimits own, StateMemoryLimits assumed) {}
 
     /** Code that runs before this node founds a cluster. */
     public interface FoundingHook {
@@ -400,7 +392,7 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
 
     private void round() {
         addresses.connectTo(seeds());
-        peerMemoryLimits = peers.smallestLimits(memory.assumed());
+        peerMemoryLimits = peers.smallestLimits();
         httpAnswers.refresh(connectionStatuses());
         ClusterObservation observation = observe();
         if (observation.isComplete()) {
@@ -497,7 +489,7 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
                         founder.excluded(),
                         status(),
                         voters(),
-                        Optional.of(memory.own()),
+                        memory,
                         FeatureLevel.CURRENT.number(),
                         trouble,
                         Optional.empty(),

@@ -28,12 +28,12 @@ record PeerCapabilities(
      * Returns the lowest memory limits of the other nodes. For an unreachable member, its last
      * reported limits are used. That member must be able to hold all data when it comes back.
      */
-    StateMemoryLimits smallestLimits(StateMemoryLimits assumed) {
+    StateMemoryLimits smallestLimits() {
         List<NodeId> members = voters.get();
         StateMemoryLimits smallest = StateMemoryLimits.NONE;
         for (Map.Entry<NodeId, NodeReport> one : reports.lastReports().entrySet()) {
             if (members.contains(one.getKey()) || reports.of(one.getKey()).isPresent()) {
-                smallest = smallest.min(one.getValue().memory().orElse(assumed));
+                smallest = smallest.min(one.getValue().memory());
             }
         }
         return smallest;

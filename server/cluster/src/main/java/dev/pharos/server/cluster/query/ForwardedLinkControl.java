@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Predicate;
 
 /** Sends requests about links to the node that runs them. */
 public record ForwardedLinkControl(PeerNetwork peers, NodeId node) implements LinkControl {
@@ -79,10 +78,12 @@ public record ForwardedLinkControl(PeerNetwork peers, NodeId node) implements Li
         Copies copies = io.field(LinkStatus::copies, ForwardedLinkControl::copies);
         Stale stale = io.field(LinkStatus::stale, ForwardedLinkControl::stale);
         int problemCount = io.int32(LinkStatus::problemCount);
-        List<LinkProblem> problems = new ArrayList<>(problems(io, true));
+        List<LinkProblem> problems =
+                new ArrayList<>(io.list(LinkStatus::problems, ForwardedLinkControl::problem));
         Names servicesThere = io.field(LinkStatus::servicesThere, ForwardedLinkControl::names);
         Optional<Clients> clients = io.optional(LinkStatus::clients, ForwardedLinkControl::clients);
-        problems.addAll(problems(io, false));
+        // A second list of problems. This node leaves it empty, but release 0.7.0 uses both lists.
+        problems.addAll(io.list(_ -> List.of(), ForwardedLinkControl::problem));
         List<MoveStep> checklist = io.list(LinkStatus::checklist, ForwardedLinkControl::step);
         io.codes();
         return new LinkStatus(
@@ -97,13 +98,6 @@ public record ForwardedLinkControl(PeerNetwork peers, NodeId node) implements Li
                 servicesThere,
                 clients,
                 checklist);
-    }
-
-    private static List<LinkProblem> problems(Fields<LinkStatus> io, boolean ofRelease04) {
-        Predicate<LinkProblem> isWanted = one -> one.kind().isKnownToRelease04() == ofRelease04;
-        return io.list(
-                status -> status.problems().stream().filter(isWanted).toList(),
-                ForwardedLinkControl::problem);
     }
 
     private static void writePhrase(ByteWriter out, Phrase phrase) {

@@ -8,13 +8,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The part of a {@link NodeReport} that was added after release 0.3.0. Older nodes neither send nor
- * read it.
+ * The part of a {@link NodeReport} that describes the store, the ports and the findings of a node.
  *
  * @param isServing whether the node has opened its ports for clients
  * @param grpcUnreached the members whose gRPC port the node cannot reach
- * @param findings the node's own findings. Release 0.4.0 does not send them. {@link NodeReport}
- *     writes them at its end, where that release ignores them.
+ * @param findings the node's own findings. {@link NodeReport} writes them, after the other details.
  */
 public record NodeDetails(
         StoreReport store,

@@ -1,7 +1,6 @@
 package dev.pharos.server.cluster.report;
 
 import dev.pharos.core.command.FeatureLevel;
-import dev.pharos.core.model.ForeignText;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.codec.ByteReader;
@@ -26,19 +25,16 @@ import java.util.Optional;
  * @param cluster the cluster that the node belongs to, or is waiting to be added to
  * @param seeds the node's node list
  * @param source the file or setting that the node list comes from
- * @param empty whether the node has no durable data. Release 0.6.0 sends false while it waits to be
- *     added.
+ * @param empty whether the node has no durable data
  * @param excluded the listed nodes that an operator has excluded from founding the cluster
  * @param status the node's Raft status, or empty before it takes part in the Raft group
  * @param voters the voting members that the node knows
- * @param memory the node's memory limits. Older releases neither send nor read this field.
- * @param level the number of the node's {@link FeatureLevel}. If a report lacks this field, the
- *     lowest level is assumed.
- * @param trouble the reason why the node should not lead or serve clients, if there is one. Older
- *     releases do not send this field.
+ * @param memory the node's memory limits
+ * @param level the number of the node's {@link FeatureLevel}
+ * @param trouble the reason why the node should not lead or serve clients, if there is one
  * @param sentAtMillis the node's wall-clock time when it sent the report. It is empty before the
- *     report is sent, and in reports of older releases.
- * @param details further details, which are empty in reports of release 0.3.0 and earlier
+ *     report is sent.
+ * @param details further details
  */
 public record NodeReport(
         Optional<String> cluster,
@@ -48,7 +44,7 @@ public record NodeReport(
         Optional<SeedNodes> excluded,
         Optional<RaftStatus> status,
         List<NodeId> voters,
-        Optional<StateMemoryLimits> memory,
+        StateMemoryLimits memory,
         int level,
         NodeTrouble trouble,
         Optional<Long> sentAtMillis,
@@ -123,7 +119,7 @@ public record NodeReport(
         out.optional(excluded, (o, nodes) -> o.text(nodes.toString()));
         out.optional(status, STATUS::write);
         out.each(voters, NamingFields.NODE::write);
-        out.optional(memory, MEMORY::write);
+        out.optional(Optional.of(memory), MEMORY::write);
         out.int32(level);
         out.text(trouble.kind().name());
         out.text(trouble.text().english());
@@ -141,49 +137,47 @@ public record NodeReport(
      * Decodes a report, and reuses the parsed node list of the sender's last report if that list
      * has not changed. Throws a {@code RuntimeException} if the message is invalid or its version
      * is unknown.
+     *
+     * @return the report, or empty if the sender's feature level is too low for this cluster
      */
-    public static NodeReport decode(byte[] message, Optional<SeedNodes> lastSeeds) {
+    public static Optional<NodeReport> decode(byte[] message, Optional<SeedNodes> lastSeeds) {
         ByteReader in = new ByteReader(message);
         in.expectVersion("a report", VERSION);
-        NodeReport report =
+        Optional<String> cluster = in.optional(ByteReader::text);
+        SeedNodes seeds = nodes(in.text(), lastSeeds);
+        String source = in.text();
+        boolean empty = in.flag();
+        Optional<SeedNodes> excluded = in.optional(list -> nodes(list.text(), Optional.empty()));
+        Optional<RaftStatus> status = in.optional(STATUS::read);
+        List<NodeId> voters = in.each(NamingFields.NODE::read);
+        // The reports of the oldest releases end before the level.
+        Optional<StateMemoryLimits> memory =
+                in.hasMore() ? in.optional(MEMORY::read) : Optional.empty();
+        int level = in.hasMore() ? in.int32() : 0;
+        if (level < FeatureLevel.BASE.number()) {
+            return Optional.empty();
+        }
+        // An unknown kind of trouble from a newer release counts as the most serious kind.
+        NodeTrouble.Kind kind = in.read(Format.constantOr(NodeTrouble.Kind.LOG));
+        var _ = in.text(); // The trouble in English. Its code below has all languages.
+        Optional<Long> sentAtMillis = in.optional(ByteReader::int64);
+        Optional<NodeDetails> details = in.optional(DETAILS::read);
+        var _ = in.text(); // The trouble in Chinese.
+        Optional<List<Finding>> findings = in.optional(_ -> in.each(FindingFields.FINDING::read));
+        return Optional.of(
                 new NodeReport(
-                        in.optional(ByteReader::text),
-                        nodes(in.text(), lastSeeds),
-                        in.text(),
-                        in.flag(),
-                        in.optional(list -> nodes(list.text(), Optional.empty())),
-                        in.optional(STATUS::read),
-                        in.each(NamingFields.NODE::read),
-                        in.hasMore() ? in.optional(MEMORY::read) : Optional.empty(),
-                        in.hasMore() ? in.int32() : 0,
-                        in.hasMore() ? trouble(in) : NodeTrouble.NONE,
-                        in.hasMore() ? in.optional(ByteReader::int64) : Optional.empty(),
-                        in.hasMore() ? in.optional(DETAILS::read) : Optional.empty());
-        Phrase text = report.trouble().text();
-        Optional<NodeDetails> details = report.details();
-        // These fields come last, because older releases do not send them.
-        if (in.hasMore()) {
-            text = new Phrase(text.english(), in.text());
-        }
-        if (in.hasMore()) {
-            Optional<List<Finding>> findings =
-                    in.optional(_ -> in.each(FindingFields.FINDING::read));
-            details = details.map(known -> known.withFindings(findings));
-        }
-        if (in.hasMore()) {
-            text = Phrase.decode(in.text());
-        }
-        NodeTrouble trouble = new NodeTrouble(report.trouble().kind(), text);
-        return report.with(report.status(), trouble, report.sentAtMillis(), details);
-    }
-
-    /**
-     * Reads the problem that a node reports about itself. An unknown kind of problem from a newer
-     * release is treated as the most serious kind.
-     */
-    private static NodeTrouble trouble(ByteReader in) {
-        return new NodeTrouble(
-                in.read(Format.constantOr(NodeTrouble.Kind.LOG)), ForeignText.of(in.text()));
+                        cluster,
+                        seeds,
+                        source,
+                        empty,
+                        excluded,
+                        status,
+                        voters,
+                        memory.orElseThrow(() -> in.broken("a report without memory limits")),
+                        level,
+                        new NodeTrouble(kind, Phrase.decode(in.text())),
+                        sentAtMillis,
+                        details.map(known -> known.withFindings(findings))));
     }
 
     private static SeedNodes nodes(String text, Optional<SeedNodes> last) {

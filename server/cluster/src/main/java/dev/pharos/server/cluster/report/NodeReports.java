@@ -1,6 +1,5 @@
 package dev.pharos.server.cluster.report;
 
-import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.transport.Handshake;
 import dev.pharos.server.cluster.transport.PeerConnections;
@@ -74,11 +73,13 @@ public final class NodeReports implements PeerNetwork.MessageHandler {
     public CompletionStage<byte[]> answer(NodeId from, byte[] message) {
         try {
             Optional<ReceivedReport> last = Optional.ofNullable(receivedReports.get(from));
-            NodeReport report = NodeReport.decode(message, last.map(one -> one.report.seeds()));
-            if (report.level() < FeatureLevel.BASE.number()) {
+            Optional<NodeReport> decoded =
+                    NodeReport.decode(message, last.map(one -> one.report.seeds()));
+            if (decoded.isEmpty()) {
                 connections.refuseRelease(from);
                 return CompletableFuture.completedStage(NOTHING);
             }
+            NodeReport report = decoded.get();
             if (receivedReports.size() >= KEPT_MAX) {
                 long since = runtime.steadyMillis() - maxAge.toMillis();
                 receivedReports.values().removeIf(one -> one.atMillis < since);

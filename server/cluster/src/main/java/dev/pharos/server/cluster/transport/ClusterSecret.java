@@ -55,7 +55,7 @@ final class ClusterSecret {
 
     /**
      * Returns the proofs of the accepting side, one for each secret. The previous secret comes
-     * first, because release 0.6.0 reads only the first proof.
+     * first.
      */
     List<String> welcomeProofs(Transcript transcript) {
         return secrets.reversed().stream()

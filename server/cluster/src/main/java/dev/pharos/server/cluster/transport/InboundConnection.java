@@ -295,9 +295,7 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
                 out -> {
                     out.text(reason.english());
                     out.optional(Optional.of(peerContext.self().get()), Handshake.FORMAT::write);
-                    // Release 0.4.0 stops reading here.
                     out.text(reason.encodeFlat());
-                    // Release 0.6.0 stops reading here.
                     out.flag(isGoodbye);
                 });
     }

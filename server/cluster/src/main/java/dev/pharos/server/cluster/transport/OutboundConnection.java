@@ -170,6 +170,8 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
     private void handleRefusal(ByteReader in) {
         String reason = in.text();
         in.optional(Handshake.FORMAT::read).ifPresent(connector::updateHandshake);
+        // A refusal can come from any release, because the release is known only after the
+        // handshake. So the remaining fields are optional.
         Phrase translated = in.hasMore() ? Phrase.decodeFlat(in.text()) : Phrase.EMPTY;
         boolean isGoodbye = in.hasMore() && in.flag();
         end(isGoodbye ? PeerProblem.SHUT_DOWN : PeerProblem.ofRefusal(reason, translated));

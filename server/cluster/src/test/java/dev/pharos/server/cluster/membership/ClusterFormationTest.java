@@ -18,6 +18,7 @@ import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
 import dev.pharos.server.spi.cluster.RaftRole;
 import dev.pharos.server.spi.cluster.SeedNode;
 import dev.pharos.server.spi.cluster.SeedNodes;
+import dev.pharos.server.spi.log.StateMemoryLimits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -106,7 +107,7 @@ final class ClusterFormationTest {
                         Optional.empty(),
                         Optional.empty(),
                         List.of(),
-                        Optional.empty(),
+                        StateMemoryLimits.NONE,
                         FeatureLevel.CURRENT.number(),
                         NodeTrouble.NONE,
                         Optional.empty(),
@@ -225,7 +226,7 @@ final class ClusterFormationTest {
                 Optional.empty(),
                 Optional.of(status),
                 voters,
-                Optional.empty(),
+                StateMemoryLimits.NONE,
                 FeatureLevel.CURRENT.number(),
                 NodeTrouble.NONE,
                 Optional.empty(),
@@ -258,7 +259,7 @@ final class ClusterFormationTest {
                         Optional.empty(),
                         Optional.empty(),
                         Stream.of(voters).map(NodeId::new).toList(),
-                        Optional.empty(),
+                        StateMemoryLimits.NONE,
                         FeatureLevel.CURRENT.number(),
                         NodeTrouble.NONE,
                         Optional.empty(),
@@ -293,7 +294,7 @@ final class ClusterFormationTest {
                 Optional.empty(),
                 Optional.of(status),
                 List.of(new NodeId("a")),
-                Optional.empty(),
+                StateMemoryLimits.NONE,
                 FeatureLevel.CURRENT.number(),
                 NodeTrouble.NONE,
                 Optional.empty(),
@@ -380,7 +381,7 @@ final class ClusterFormationTest {
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
-                Optional.empty(),
+                StateMemoryLimits.NONE,
                 FeatureLevel.CURRENT.number(),
                 NodeTrouble.NONE,
                 Optional.empty(),

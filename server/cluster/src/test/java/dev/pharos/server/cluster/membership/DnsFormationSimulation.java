@@ -12,6 +12,7 @@ import dev.pharos.server.cluster.transport.PeerProblem;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.cluster.SeedNode;
 import dev.pharos.server.spi.cluster.SeedNodes;
+import dev.pharos.server.spi.log.StateMemoryLimits;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -92,7 +93,7 @@ public final class DnsFormationSimulation {
                     Optional.empty(),
                     Optional.empty(),
                     List.of(),
-                    Optional.empty(),
+                    StateMemoryLimits.NONE,
                     FeatureLevel.CURRENT.number(),
                     NodeTrouble.NONE,
                     Optional.empty(),

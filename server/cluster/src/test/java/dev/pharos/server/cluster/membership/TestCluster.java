@@ -194,7 +194,7 @@ public final class TestCluster implements AutoCloseable {
                                 seedWatcher,
                                 stateFile,
                                 () -> begun(self, stateFile),
-                                new ClusterMembership.Memory(memory(id), memory("")),
+                                memory(id),
                                 asked -> Optional.ofNullable(httpAnswers.get(asked))),
                         PACE);
         FakeGroup group = FakeGroup.of(self, groups);
@@ -206,7 +206,7 @@ public final class TestCluster implements AutoCloseable {
 
     /** Returns memory limits that are higher for later ids. */
     static StateMemoryLimits memory(String id) {
-        long bytes = id.isEmpty() ? 1 : 100 + id.charAt(0);
+        long bytes = 100 + id.charAt(0);
         return new StateMemoryLimits(bytes, bytes, bytes);
     }
 

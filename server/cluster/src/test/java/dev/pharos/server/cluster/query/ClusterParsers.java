@@ -69,7 +69,7 @@ public final class ClusterParsers {
                         Optional.of(seeds),
                         Optional.of(status),
                         List.of(NODE),
-                        Optional.of(new StateMemoryLimits(1, 2, 3)),
+                        new StateMemoryLimits(1, 2, 3),
                         FeatureLevel.CURRENT.number(),
                         NodeTrouble.NONE,
                         Optional.empty(),

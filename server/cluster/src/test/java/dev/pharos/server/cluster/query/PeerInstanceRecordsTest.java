@@ -37,7 +37,6 @@ final class PeerInstanceRecordsTest {
             List.of(
                     event(Kind.UNCONFIRMED, new EventReason.ContactLost(Reason.CLIENTS_SILENT)),
                     event(Kind.CONFIRMED, Plain.CONTACT_BACK),
-                    event(Kind.REMOVED, Plain.PORT_REFUSED),
                     event(Kind.REMOVED, Plain.ENOUGH_CONFIRMED),
                     event(Kind.REMOVED, Plain.UNCONFIRMED_TOO_LONG),
                     event(Kind.REMOVED, Plain.REMOVED_BY_OPERATOR));

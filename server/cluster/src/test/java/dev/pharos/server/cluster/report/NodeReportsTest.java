@@ -25,6 +25,7 @@ import dev.pharos.server.spi.log.StateMemoryLimits;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.Test;
 final class NodeReportsTest {
     private static final int KEPT_MAX = 256;
     private static final NodeId NEWCOMER = new NodeId("newcomer");
+    private static final StateMemoryLimits LIMITS = new StateMemoryLimits(1, 2, 3);
 
     private final SystemRuntime runtime = new SystemRuntime((_, _) -> {});
     private PeerConnections connections;
@@ -90,12 +92,12 @@ final class NodeReportsTest {
         ManualRuntime time = new ManualRuntime();
         NodeReports reports =
                 new NodeReports(time, connections, 0, Duration.ofSeconds(3), () -> {});
-        List<Boolean> hasMemory = new CopyOnWriteArrayList<>();
+        List<Boolean> hasLimits = new CopyOnWriteArrayList<>();
         try (PeerConnections other = open("b")) {
             other.handle(
                     PeerNetwork.Topic.MEMBERSHIP,
                     (_, message) -> {
-                        hasMemory.add(decode(message).memory().isPresent());
+                        hasLimits.add(decode(message).orElseThrow().memory().equals(LIMITS));
                         return CompletableFuture.completedStage(new byte[0]);
                     });
             connections.setTargets(
@@ -107,12 +109,12 @@ final class NodeReportsTest {
 
             for (int round = 0; round < 3; round++) {
                 time.pass(Duration.ofMillis(500));
-                reports.broadcast(report(Optional.empty()));
+                reports.broadcast(report(StateMemoryLimits.NONE));
             }
-            reports.broadcast(report(Optional.of(new StateMemoryLimits(1, 2, 3))));
+            reports.broadcast(report(LIMITS));
 
-            await().untilAsserted(() -> assertThat(hasMemory).contains(true));
-            assertThat(hasMemory).containsExactly(false, false, true);
+            await().untilAsserted(() -> assertThat(hasLimits).contains(true));
+            assertThat(hasLimits).containsExactly(false, false, true);
         }
     }
 
@@ -138,32 +140,27 @@ final class NodeReportsTest {
         await().until(() -> isKept(reports));
     }
 
-    /**
-     * An earlier version sends no memory limits, and ignores what follows the fields that it knows.
-     */
     @Test
-    void readsReportsOfEarlierVersions() {
-        StateMemoryLimits memory = new StateMemoryLimits(1, 2, 3);
-        byte[] now = report(Optional.of(memory)).encode();
-        byte[] withoutFindings = Arrays.copyOf(now, now.length - Integer.BYTES - 1);
-        byte[] withoutChinese = Arrays.copyOf(now, withoutFindings.length - Integer.BYTES);
-        byte[] withoutDetails = Arrays.copyOf(withoutChinese, withoutChinese.length - 1);
-        byte[] withoutTime = Arrays.copyOf(withoutDetails, withoutDetails.length - 1);
-        int troubleBytes = 2 * Integer.BYTES + "NONE".length();
-        byte[] withoutTrouble = Arrays.copyOf(withoutTime, withoutTime.length - troubleBytes);
-        byte[] withoutLevel = Arrays.copyOf(withoutTrouble, withoutTrouble.length - Integer.BYTES);
-        byte[] first = Arrays.copyOf(withoutLevel, withoutLevel.length - 3 * Long.BYTES - 1);
+    void readsTheReportThatItHasWritten() {
+        assertThat(decode(report(LIMITS).encode())).contains(report(LIMITS));
+    }
 
-        assertThat(decode(now)).isEqualTo(report(Optional.of(memory)));
-        assertThat(decode(withoutFindings)).isEqualTo(report(Optional.of(memory)));
-        assertThat(decode(withoutChinese)).isEqualTo(report(Optional.of(memory)));
-        assertThat(decode(withoutDetails)).isEqualTo(report(Optional.of(memory)));
-        assertThat(decode(withoutTime).sentAtMillis()).isEmpty();
-        assertThat(decode(withoutTrouble)).isEqualTo(report(Optional.of(memory)));
-        assertThat(decode(withoutLevel).memory()).contains(memory);
-        assertThat(decode(withoutLevel).level()).isZero();
-        assertThat(decode(first).memory()).isEmpty();
-        assertThat(decode(first).level()).isZero();
+    /** Such a report must not count as invalid, because its sender must be told to upgrade. */
+    @Test
+    void recognizesTheShorterReportsOfNodesThatAreTooOld() {
+        byte[] now = report(LIMITS).encode();
+        int afterLevel = 4 * Integer.BYTES + "NONE".length() + 3;
+        byte[] withLevel = Arrays.copyOf(now, now.length - afterLevel);
+        int levelAt = withLevel.length - Integer.BYTES;
+        assertThat(ByteBuffer.wrap(withLevel).getInt(levelAt))
+                .isEqualTo(FeatureLevel.CURRENT.number());
+        ByteBuffer.wrap(withLevel).putInt(levelAt, FeatureLevel.BASE.number() - 1);
+        byte[] withoutLevel = Arrays.copyOf(now, levelAt);
+        byte[] withoutMemory = Arrays.copyOf(now, levelAt - 3 * Long.BYTES - 1);
+
+        assertThat(decode(withLevel)).isEmpty();
+        assertThat(decode(withoutLevel)).isEmpty();
+        assertThat(decode(withoutMemory)).isEmpty();
     }
 
     @Test
@@ -201,10 +198,10 @@ final class NodeReportsTest {
     }
 
     private static void receive(NodeReports reports, NodeId from) {
-        var _ = reports.answer(from, report(Optional.empty()).encode());
+        var _ = reports.answer(from, report(StateMemoryLimits.NONE).encode());
     }
 
-    private static NodeReport report(Optional<StateMemoryLimits> memory) {
+    private static NodeReport report(StateMemoryLimits memory) {
         return new NodeReport(
                 Optional.empty(),
                 SeedNodes.parse("127.0.0.1:1", "a test", 0),
@@ -220,7 +217,7 @@ final class NodeReportsTest {
                 Optional.empty());
     }
 
-    private static NodeReport decode(byte[] message) {
+    private static Optional<NodeReport> decode(byte[] message) {
         return NodeReport.decode(message, Optional.empty());
     }
 }

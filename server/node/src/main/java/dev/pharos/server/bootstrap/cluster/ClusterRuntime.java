@@ -28,6 +28,7 @@ import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.FindingWatch;
 import dev.pharos.server.spi.finding.Findings;
 import dev.pharos.server.spi.finding.Findings.Finding;
+import dev.pharos.server.spi.log.StateMemoryLimits;
 import dev.pharos.server.tls.TlsPort;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -67,12 +68,9 @@ public final class ClusterRuntime implements AutoCloseable {
     /**
      * The values that this node compares with the other members: its memory limits, where it stores
      * configurations, and its settings.
-     *
-     * @param memory this node's memory limits, and the limits to assume for nodes with an older
-     *     Pharos release
      */
     public record Compared(
-            ClusterMembership.Memory memory, StoreAgreement store, List<SharedSetting> settings) {}
+            StateMemoryLimits memory, StoreAgreement store, List<SharedSetting> settings) {}
 
     /**
      * Opens the peer port. The node does not take part in the cluster until its {@link #membership}

@@ -1,8 +1,6 @@
 package dev.pharos.server.bootstrap.process;
 
-import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.OperatingSystemMXBean;
-import com.sun.management.VMOption;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.finding.FindingException;
 import dev.pharos.server.spi.finding.FindingKind;
@@ -14,9 +12,8 @@ import java.lang.management.ManagementFactory;
  *
  * @param heapMax the maximum heap size
  * @param limit the memory of this machine or container
- * @param isHeapSet whether an operator configured the heap size
  */
-public record ProcessMemory(long heapMax, long limit, boolean isHeapSet) {
+public record ProcessMemory(long heapMax, long limit) {
     private static final int MEGA = 20;
     private static final long HEAP_MIN = 40L << MEGA;
 
@@ -27,18 +24,7 @@ public record ProcessMemory(long heapMax, long limit, boolean isHeapSet) {
     public static ProcessMemory ofThisProcess() {
         OperatingSystemMXBean system =
                 ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
-        return new ProcessMemory(
-                Runtime.getRuntime().maxMemory(),
-                system.getTotalMemorySize(),
-                isSet("MaxHeapSize") || isSet("MaxRAMPercentage"));
-    }
-
-    private static boolean isSet(String flag) {
-        VMOption.Origin origin =
-                ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
-                        .getVMOption(flag)
-                        .getOrigin();
-        return origin != VMOption.Origin.DEFAULT && origin != VMOption.Origin.ERGONOMIC;
+        return new ProcessMemory(Runtime.getRuntime().maxMemory(), system.getTotalMemorySize());
     }
 
     /**

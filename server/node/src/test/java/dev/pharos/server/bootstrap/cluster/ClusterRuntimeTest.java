@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.replication.NodeIncarnation;
 import dev.pharos.server.cluster.agreement.StoreAgreement;
-import dev.pharos.server.cluster.membership.ClusterMembership;
 import dev.pharos.server.cluster.report.StoreMark;
 import dev.pharos.server.diagnosis.FindingRegistry;
 import dev.pharos.server.fixtures.ReservedPorts;
@@ -107,8 +106,7 @@ final class ClusterRuntimeTest {
                 folder.resolve("cluster"),
                 SELF,
                 new ClusterRuntime.Compared(
-                        new ClusterMembership.Memory(
-                                StateMemoryLimits.NONE, StateMemoryLimits.NONE),
+                        StateMemoryLimits.NONE,
                         new StoreAgreement(runtime, StoreMark.FOLDER, StoreMark.NONE, _ -> {}),
                         List.of()),
                 findings);

@@ -235,7 +235,7 @@ public interface ClientDirectory {
 
     /**
      * Makes each node ask some of its clients to reconnect to another node. Returns the number of
-     * clients that were asked. Nodes that run version 0.1 do not move their clients.
+     * clients that were asked.
      */
     CompletionStage<Integer> relocate(List<Relocation> plan);
 
@@ -247,7 +247,7 @@ public interface ClientDirectory {
 
     /**
      * Returns the clients at the given IP addresses, with their subscriptions and listeners. A
-     * subscribing client is also found by its id, except on nodes of release 0.3.
+     * subscribing client is also found by its id.
      */
     CompletionStage<Survey<ClientInterests>> interests(List<String> ips);
 

@@ -173,13 +173,6 @@ public record LinkProblem(
                     .contains(this);
         }
 
-        /**
-         * Returns whether the nodes of release 0.4.0 know this reason. Add new reasons at the end.
-         */
-        public boolean isKnownToRelease04() {
-            return compareTo(ONLY_THERE) <= 0;
-        }
-
         private boolean canOverwrite() {
             return List.of(
                             CHANGED_HERE,

@@ -112,11 +112,6 @@ public sealed interface EventReason {
         /** The contact with the client of an unconfirmed instance is back. */
         CONTACT_BACK,
 
-        /**
-         * The port of an unconfirmed instance has refused a probe. Only release 0.6.0 sends this.
-         */
-        PORT_REFUSED,
-
         /** The instance has been unconfirmed for the longest allowed time. */
         UNCONFIRMED_TOO_LONG,
 

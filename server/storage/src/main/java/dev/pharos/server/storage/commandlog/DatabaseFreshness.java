@@ -56,7 +56,7 @@ final class DatabaseFreshness {
         others.serve(
                 hinted -> {
                     hintsReceived.incrementAndGet();
-                    notePeerRevision(hinted.orElse(Long.MAX_VALUE));
+                    notePeerRevision(hinted);
                     onHint.run();
                 },
                 revision,

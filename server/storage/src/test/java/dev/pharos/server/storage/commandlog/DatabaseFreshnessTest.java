@@ -53,8 +53,8 @@ final class DatabaseFreshnessTest {
         var _ = hints.answer(B, ByteBuffer.allocate(Long.BYTES).putLong(5).array());
         assertThat(isCurrentLater()).isTrue();
 
-        var _ = hints.answer(B, new byte[0]);
-        assertThat(isCurrentLater()).as("after a hint of release 0.5.0").isFalse();
+        var _ = hints.answer(B, ByteBuffer.allocate(Long.BYTES).putLong(6).array());
+        assertThat(isCurrentLater()).as("after a hint about a newer change").isFalse();
     }
 
     @Test
