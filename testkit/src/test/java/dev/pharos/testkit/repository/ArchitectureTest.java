@@ -15,6 +15,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
 import dev.pharos.core.model.Catalogue;
+import dev.pharos.server.httpclient.HttpSender;
 import dev.pharos.server.httpclient.OutgoingRequest;
 import dev.pharos.server.service.layout.InternalConfig;
 import dev.pharos.server.service.layout.Layout;
@@ -412,13 +413,13 @@ final class ArchitectureTest {
     }
 
     @Test
-    void onlyOneClassSetsUpAnHttpClient() {
+    void onlyOnePackageSetsUpHttpClients() {
         noClasses()
                 .that()
                 .resideInAnyPackage(CORE, SERVER)
                 .and()
                 // Catalogue opens the URLs of resources in the jars.
-                .doNotBelongToAnyOf(OutgoingRequest.class, Catalogue.class)
+                .doNotBelongToAnyOf(OutgoingRequest.class, HttpSender.class, Catalogue.class)
                 .should()
                 .callMethodWhere(
                         describe(
@@ -428,11 +429,11 @@ final class ArchitectureTest {
                                                 && call.getName().matches("open.*|getContent")))
                 .orShould()
                 .dependOnClassesThat()
-                .resideInAPackage("java.net.http..")
+                .haveFullyQualifiedName("java.net.http.HttpClient")
                 .orShould()
                 .dependOnClassesThat()
                 .haveNameMatching("io\\.netty\\..*\\.Http(ClientCodec|RequestEncoder)")
-                .because("OutgoingRequest is the HTTP client")
+                .because("the package httpclient has the HTTP clients")
                 .check(CLASSES);
     }
 
@@ -453,7 +454,7 @@ final class ArchitectureTest {
                         describe(
                                 "it creates a socket",
                                 call -> call.getTargetOwner().isEquivalentTo(Socket.class)))
-                .because("OutgoingRequest is the HTTP client")
+                .because("the package httpclient has the HTTP clients")
                 .check(CLASSES);
     }
 

@@ -21,8 +21,8 @@ import java.util.concurrent.CompletionStage;
  * Checks the health of an instance by connecting to its port. An HTTP check also requests a page
  * and reads the status. A MySQL check also reads the server's greeting.
  *
- * <p>An HTTP check does not use {@code OutgoingRequest}, because it must connect to exactly the
- * address that was checked against the allowed networks.
+ * <p>An HTTP check does not use {@code HttpSender}, because it must connect to exactly the address
+ * that was checked against the allowed networks.
  */
 public record SocketProber(NodeRuntime runtime, AllowedNetworks allowed) implements Prober {
     private static final int FIRST_LINE_MAX = 32;

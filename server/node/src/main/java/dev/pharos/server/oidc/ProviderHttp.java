@@ -1,14 +1,12 @@
 package dev.pharos.server.oidc;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.nimbusds.oauth2.sdk.http.HTTPRequest;
 import com.nimbusds.oauth2.sdk.http.HTTPResponse;
 import dev.pharos.core.model.ForeignText;
 import dev.pharos.core.model.Phrase;
-import dev.pharos.server.httpclient.OutgoingRequest;
-import dev.pharos.server.httpclient.OutgoingRequest.Route;
+import dev.pharos.server.httpclient.HttpSender;
 import dev.pharos.server.spi.PhrasedException;
+import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings;
 import dev.pharos.server.spi.login.IdentityProvider;
@@ -16,15 +14,15 @@ import dev.pharos.server.spi.login.SignInException;
 import dev.pharos.server.tls.TrustFile;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.SocketTimeoutException;
 import java.net.URI;
-import java.net.UnknownHostException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
+import java.nio.channels.UnresolvedAddressException;
 import java.time.Duration;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
-import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.SSLContext;
 
 /**
  * Sends requests to the provider, and reports its problems as findings. Thread-safe.
@@ -39,15 +37,11 @@ final class ProviderHttp {
     private static final int ANSWER_MAX_KB = 256;
 
     private final Findings findings;
-    private final OutgoingRequest.Options options;
+    private final Optional<SSLContext> tls;
 
     ProviderHttp(Optional<TrustFile> trusted, Findings findings) throws IOException {
         this.findings = findings;
-        Optional<SSLSocketFactory> tls =
-                trusted.isPresent()
-                        ? Optional.of(trusted.get().context().getSocketFactory())
-                        : Optional.empty();
-        this.options = new OutgoingRequest.Options(Route.PROXY, TIMEOUT, TIMEOUT, tls);
+        this.tls = trusted.isPresent() ? Optional.of(trusted.get().context()) : Optional.empty();
     }
 
     HTTPResponse get(URI address) throws SignInException {
@@ -78,30 +72,32 @@ final class ProviderHttp {
     HTTPResponse sendQuietly(HTTPRequest request) throws PhrasedException {
         // Nimbus' own client reads answers without a limit, and its timeout restarts with each
         // byte.
-        try {
-            return converted(
-                    converted(request)
-                            .sendInTime(Thread::startVirtualThread, ProviderHttp::checkSize));
+        try (var sender = new HttpSender(/* usesProxy= */ true, tls, TIMEOUT, TIMEOUT)) {
+            return converted(sender.send(converted(request), ProviderHttp::checkSize));
         } catch (IOException | RuntimeException e) {
             throw new PhrasedException(reason(e));
         }
     }
 
-    private OutgoingRequest converted(HTTPRequest request) throws IOException {
-        Map<String, String> headers = new TreeMap<>();
-        headers.put("Accept", "application/json, */*;q=0.5");
-        headers.put("Connection", "close");
+    private static HttpRequest converted(HTTPRequest request) {
+        HttpRequest.Builder builder =
+                HttpRequest.newBuilder(request.getURI())
+                        .header("Accept", "application/json, */*;q=0.5")
+                        .method(
+                                request.getMethod().name(),
+                                request.getBody() == null
+                                        ? BodyPublishers.noBody()
+                                        : BodyPublishers.ofString(request.getBody()));
         request.getHeaderMap()
-                .forEach((name, values) -> headers.put(name, String.join(", ", values)));
-        byte[] body = Objects.requireNonNullElse(request.getBody(), "").getBytes(UTF_8);
-        return new OutgoingRequest(
-                options, request.getMethod().name(), request.getURI(), headers, body);
+                .forEach((name, values) -> values.forEach(one -> builder.header(name, one)));
+        return builder.build();
     }
 
-    private static HTTPResponse converted(OutgoingRequest.Response answer) {
-        var response = new HTTPResponse(answer.status());
-        answer.headers()
-                .forEach((name, values) -> response.setHeader(name, values.toArray(String[]::new)));
+    private static HTTPResponse converted(HttpResponse<String> answer) {
+        var response = new HTTPResponse(answer.statusCode());
+        for (var header : answer.headers().map().entrySet()) {
+            response.setHeader(header.getKey(), header.getValue().toArray(String[]::new));
+        }
         response.setBody(answer.body());
         return response;
     }
@@ -116,11 +112,13 @@ final class ProviderHttp {
     private static Phrase reason(Exception failure) {
         return switch (failure) {
             case PhrasedException own -> own.phrase();
-            case SocketTimeoutException _ ->
+            case HttpTimeoutException _ ->
                     new Phrase("no complete answer within {seconds} seconds")
                             .with("seconds", TIMEOUT.toSeconds());
-            case UnknownHostException _ -> new Phrase("the host name cannot be resolved");
-            case ConnectException _ -> new Phrase("the connection was refused");
+            case ConnectException _ when failure.getMessage() == null ->
+                    StageFailures.root(failure) instanceof UnresolvedAddressException
+                            ? new Phrase("the host name cannot be resolved")
+                            : new Phrase("the connection was refused");
             default ->
                     ForeignText.of(
                             failure.getClass().getSimpleName() + ": " + failure.getMessage(),

@@ -13,26 +13,24 @@ import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.URL;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
 
 /**
- * One HTTP request to another server. Its methods block, and it is not thread-safe.
+ * One HTTP request to a node, from the command line or from a starting node. Its methods block, and
+ * it is not thread-safe.
  *
- * <p>It uses {@link HttpURLConnection}, which starts much faster than the JDK's newer client. If
- * the connection breaks before the response begins, the JDK sends the request a second time. Call
- * {@link #withoutRetry} to prevent that.
+ * <p>It uses {@link HttpURLConnection}, which starts much faster than {@link HttpSender}, but
+ * cannot send PATCH. If the connection breaks before the response begins, the JDK sends the request
+ * a second time. Call {@link #withoutRetry} to prevent that.
  */
 public final class OutgoingRequest {
     private static final int PIECE_BYTES = 8 << 10;
@@ -44,8 +42,7 @@ public final class OutgoingRequest {
     public enum Route {
         /** Uses no proxy, and follows no redirects. */
         DIRECT,
-        /** Uses the proxy that the JVM's properties name, and follows no redirects. */
-        PROXY,
+
         /** Uses the proxy that the JVM's properties name, and follows redirects. */
         PROXY_AND_REDIRECTS
     }
@@ -72,14 +69,6 @@ public final class OutgoingRequest {
         public Optional<String> header(String name) {
             return headers.getOrDefault(name, List.of()).stream().findFirst();
         }
-    }
-
-    /** Limits the size of a response while the response arrives. */
-    public interface SizeLimit {
-        SizeLimit NONE = _ -> {};
-
-        /** Throws if a body of this size is too large. */
-        void check(long bytes) throws IOException;
     }
 
     /** Prepares a request without connecting. The body may be empty. */
@@ -155,19 +144,14 @@ public final class OutgoingRequest {
         }
     }
 
-    /** Collects pieces, because a growing buffer would need more memory than a limit counts. */
     private static String text(InputStream in, SizeLimit limit) throws IOException {
-        List<byte[]> pieces = new ArrayList<>();
-        int size = 0;
+        var all = new ByteArrayOutputStream();
         byte[] piece;
         do {
             piece = in.readNBytes(PIECE_BYTES);
-            size = Math.addExact(size, piece.length);
-            limit.check(size);
-            pieces.add(piece);
+            all.writeBytes(piece);
+            limit.check(all.size());
         } while (piece.length == PIECE_BYTES);
-        var all = new ByteArrayOutputStream(size);
-        pieces.forEach(all::writeBytes);
         return all.toString(UTF_8);
     }
 
@@ -175,14 +159,13 @@ public final class OutgoingRequest {
      * Works like {@link #send}, but limits the time of the whole exchange. So a server that sends
      * slowly cannot hold the caller.
      *
-     * @param virtualThreads runs the exchange. The threads must be virtual, because only their
-     *     interruption closes the socket.
      * @throws SocketTimeoutException if the response is not complete in time
      */
-    public Response sendInTime(Executor virtualThreads, SizeLimit limit) throws IOException {
+    public Response sendInTime(SizeLimit limit) throws IOException {
         FutureTask<Response> exchange = new FutureTask<>(() -> send(limit));
+        // Interrupting a virtual thread closes its socket. Interrupting a platform thread does not.
+        Thread.startVirtualThread(exchange);
         try {
-            virtualThreads.execute(exchange);
             return exchange.get(connection.getReadTimeout(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException _) {
             throw new SocketTimeoutException("the response is not complete");
@@ -190,8 +173,7 @@ public final class OutgoingRequest {
             throw e.getCause() instanceof IOException failure
                     ? failure
                     : new IOException(e.getCause());
-        } catch (RejectedExecutionException _) {
-            throw new IOException("the client is closed");
+
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("the request was interrupted");

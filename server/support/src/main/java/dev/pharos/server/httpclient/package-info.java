@@ -1,4 +1,4 @@
-/** The HTTP client of the nodes and of the command line. */
+/** Sends the HTTP requests of the nodes and of the command line. */
 @NullMarked
 package dev.pharos.server.httpclient;
 

@@ -13,7 +13,7 @@ import dev.pharos.server.api.json.ResultCode;
 import dev.pharos.server.cli.output.Words;
 import dev.pharos.server.httpclient.OutgoingRequest;
 import dev.pharos.server.httpclient.OutgoingRequest.Route;
-import dev.pharos.server.httpclient.OutgoingRequest.SizeLimit;
+import dev.pharos.server.httpclient.SizeLimit;
 import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.tls.ClientTls;
 import java.io.IOException;

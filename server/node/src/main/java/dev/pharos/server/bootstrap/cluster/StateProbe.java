@@ -90,7 +90,7 @@ public record StateProbe(String context, Optional<TlsSettings> tls) implements H
                                 "Connection",
                                 "close"),
                         new byte[0])
-                .sendInTime(Thread::startVirtualThread, StateProbe::checkSize);
+                .sendInTime(StateProbe::checkSize);
     }
 
     private static void checkSize(long bytes) throws IOException {

@@ -1,25 +1,21 @@
 package dev.pharos.server.remote.link;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.grpc.GrpcClient;
 import dev.pharos.server.api.http.Forms;
-import dev.pharos.server.httpclient.OutgoingRequest;
-import dev.pharos.server.httpclient.OutgoingRequest.Route;
+import dev.pharos.server.httpclient.HttpSender;
 import dev.pharos.server.spi.BufferBudget;
 import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.tls.TrustedCertificates;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.SocketTimeoutException;
 import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import javax.net.ssl.SSLException;
 
 /**
@@ -37,8 +33,7 @@ final class LinkTransport implements Transport {
 
     private final BufferBudget responses;
     private final String base;
-    private final OutgoingRequest.Options options;
-    private final ExecutorService exchanges = Executors.newVirtualThreadPerTaskExecutor();
+    private final HttpSender sender;
 
     /** Signals that a response does not fit into memory. A smaller response may fit. */
     static final class TooLargeException extends PhrasedException {
@@ -53,29 +48,33 @@ final class LinkTransport implements Transport {
             throws IOException {
         this.responses = responses;
         this.base = base;
-        var tls = Optional.of(trusted.context().getSocketFactory());
-        this.options = new OutgoingRequest.Options(Route.DIRECT, CONNECT_TIMEOUT, TIMEOUT, tls);
+        this.sender =
+                new HttpSender(
+                        /* usesProxy= */ false,
+                        Optional.of(trusted.context()),
+                        CONNECT_TIMEOUT,
+                        TIMEOUT);
     }
 
     @Override
     public RemoteHttp.Response send(
             String method, String target, Map<String, String> headers, String form)
             throws IOException {
-        Map<String, String> all = new TreeMap<>(headers);
-        all.putIfAbsent("User-Agent", RemoteHttp.AGENT);
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(URI.create(base + target))
+                        .header("User-Agent", RemoteHttp.AGENT)
+                        .method(
+                                method,
+                                form.isEmpty()
+                                        ? BodyPublishers.noBody()
+                                        : BodyPublishers.ofString(form));
         if (!form.isEmpty()) {
-            all.put("Content-Type", Forms.TYPE);
+            request.header("Content-Type", Forms.TYPE);
         }
-        var request =
-                new OutgoingRequest(
-                        options, method, URI.create(base + target), all, form.getBytes(UTF_8));
-        if (method.equals("POST")) {
-            // A repeated compare-and-set would be refused, although the first one has succeeded.
-            request.withoutRetry();
-        }
+        headers.forEach(request::header);
         try (BufferBudget.Holding holding = responses.holding()) {
-            var response = request.sendInTime(exchanges, bytes -> reserve(holding, bytes));
-            return new RemoteHttp.Response(response.status(), response.body());
+            var response = sender.send(request.build(), bytes -> reserve(holding, bytes));
+            return new RemoteHttp.Response(response.statusCode(), response.body());
         } catch (IOException e) {
             throw e instanceof TooLargeException ? e : new PhrasedException(describe(e), e);
         }
@@ -96,7 +95,7 @@ final class LinkTransport implements Transport {
 
     private static Phrase describe(IOException failure) {
         return switch (failure) {
-            case SocketTimeoutException _ -> new Phrase("the server has not answered in time");
+            case HttpTimeoutException _ -> new Phrase("the server has not answered in time");
             case ConnectException _ -> new Phrase("the connection was refused");
             case SSLException _ ->
                     new Phrase(
@@ -109,9 +108,8 @@ final class LinkTransport implements Transport {
         };
     }
 
-    /** Aborts the running requests, and refuses further requests. */
     @Override
     public void close() {
-        exchanges.shutdownNow();
+        sender.close();
     }
 }

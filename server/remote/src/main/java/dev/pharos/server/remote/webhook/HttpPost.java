@@ -25,8 +25,8 @@ import javax.net.ssl.SSLSocketFactory;
  * Sends one POST request on a new connection. It follows no redirects and uses no proxy.
  *
  * <p>This class resolves the host name and checks that the address is allowed. It does not use
- * {@code OutgoingRequest}, because the JDK would resolve the name again and could then connect to
- * an address that was not checked.
+ * {@code HttpSender}, because the JDK would resolve the name again and could then connect to an
+ * address that was not checked.
  *
  * <p>Thread-safe. Blocks the caller.
  *

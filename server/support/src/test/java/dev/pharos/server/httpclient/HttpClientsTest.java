@@ -8,7 +8,6 @@ import static org.awaitility.Awaitility.await;
 import dev.pharos.server.httpclient.OutgoingRequest.Options;
 import dev.pharos.server.httpclient.OutgoingRequest.Response;
 import dev.pharos.server.httpclient.OutgoingRequest.Route;
-import dev.pharos.server.httpclient.OutgoingRequest.SizeLimit;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -19,14 +18,13 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
@@ -35,10 +33,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-final class OutgoingRequestTest {
+final class HttpClientsTest {
     private static final Duration LONG = Duration.ofMinutes(2);
 
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private static final SizeLimit SMALL =
+            bytes -> {
+                if (bytes > 100_000) {
+                    throw new IOException("too large");
+                }
+            };
+
     private final List<String> paths = new CopyOnWriteArrayList<>();
     private final AtomicInteger open = new AtomicInteger();
     private ServerSocket server;
@@ -52,7 +56,6 @@ final class OutgoingRequestTest {
     @AfterEach
     void stop() throws IOException {
         server.close();
-        threads.shutdownNow();
     }
 
     @Test
@@ -65,7 +68,7 @@ final class OutgoingRequestTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"DIRECT, 302", "PROXY, 302", "PROXY_AND_REDIRECTS, 401"})
+    @CsvSource({"DIRECT, 302", "PROXY_AND_REDIRECTS, 401"})
     void followsARedirectOnlyIfTheRouteAllowsIt(Route route, int status) throws IOException {
         assertThat(request(route, LONG, "GET", "/moved").send(SizeLimit.NONE).status())
                 .isEqualTo(status);
@@ -86,14 +89,7 @@ final class OutgoingRequestTest {
 
     @Test
     void closesTheConnectionAtTheSizeLimit() {
-        SizeLimit limit =
-                bytes -> {
-                    if (bytes > 100_000) {
-                        throw new IOException("too large");
-                    }
-                };
-
-        assertThatThrownBy(() -> request("GET", "/endless").sendInTime(threads, limit))
+        assertThatThrownBy(() -> request("GET", "/endless").sendInTime(SMALL))
                 .hasMessage("too large");
         await().until(open::get, count -> count == 0);
     }
@@ -102,25 +98,43 @@ final class OutgoingRequestTest {
     void closesTheConnectionOfASlowServerAtTheDeadline() throws IOException {
         OutgoingRequest request = request(Route.DIRECT, Duration.ofSeconds(1), "GET", "/slow");
 
-        assertThatThrownBy(() -> request.sendInTime(threads, SizeLimit.NONE))
+        assertThatThrownBy(() -> request.sendInTime(SizeLimit.NONE))
                 .isInstanceOf(SocketTimeoutException.class);
         await().until(open::get, count -> count == 0);
     }
 
     @Test
-    void endsWithItsExecutor() throws IOException {
-        OutgoingRequest request = request("GET", "/silent");
-        var running = new FutureTask<>(() -> request.sendInTime(threads, SizeLimit.NONE));
-        Thread.startVirtualThread(running);
-        await().until(() -> paths, seen -> !seen.isEmpty());
+    void aSenderSendsAWriteOnlyOnce() {
+        try (HttpSender sender = sender(LONG)) {
+            for (String method : List.of("POST", "PUT", "PATCH", "DELETE")) {
+                paths.clear();
+                assertThatThrownBy(() -> sender.send(plain(method, "/broken"), SizeLimit.NONE))
+                        .isInstanceOf(IOException.class);
+                assertThat(paths).as(method).containsExactly("/broken");
+            }
+        }
+    }
 
-        threads.shutdownNow();
+    @Test
+    void aSenderFollowsNoRedirectAndKeepsTheBodyOfAnError() throws IOException {
+        try (HttpSender sender = sender(LONG)) {
+            assertThat(sender.send(plain("GET", "/moved"), SizeLimit.NONE).statusCode())
+                    .isEqualTo(302);
+            assertThat(sender.send(plain("POST", "/denied"), SizeLimit.NONE).body())
+                    .isEqualTo("拒绝");
+        }
+    }
 
-        assertThatThrownBy(running::get).hasCauseInstanceOf(IOException.class);
-        assertThatThrownBy(() -> request("GET", "/denied").sendInTime(threads, SizeLimit.NONE))
-                .hasMessage("the client is closed");
-        await().until(open::get, count -> count == 0);
-        assertThat(paths).containsExactly("/silent");
+    @Test
+    void aSenderClosesTheConnectionAtItsLimits() {
+        try (HttpSender patient = sender(LONG);
+                HttpSender hurried = sender(Duration.ofSeconds(1))) {
+            assertThatThrownBy(() -> patient.send(plain("GET", "/endless"), SMALL))
+                    .hasMessage("too large");
+            assertThatThrownBy(() -> hurried.send(plain("GET", "/slow"), SizeLimit.NONE))
+                    .isInstanceOf(HttpTimeoutException.class);
+            await().until(open::get, count -> count == 0);
+        }
     }
 
     @Test
@@ -141,6 +155,17 @@ final class OutgoingRequestTest {
         URI uri = URI.create("http://127.0.0.1:" + server.getLocalPort() + path);
         var options = new Options(route, LONG, timeout, Optional.empty());
         return new OutgoingRequest(options, method, uri, Map.of(), new byte[0]);
+    }
+
+    private static HttpSender sender(Duration timeout) {
+        return new HttpSender(false, Optional.empty(), LONG, timeout);
+    }
+
+    private HttpRequest plain(String method, String path) {
+        return HttpRequest.newBuilder(
+                        URI.create("http://127.0.0.1:" + server.getLocalPort() + path))
+                .method(method, HttpRequest.BodyPublishers.noBody())
+                .build();
     }
 
     private void serve() {
