@@ -34,7 +34,7 @@ import java.util.Optional;
  * @param trouble the reason why the node should not lead or serve clients, if there is one
  * @param sentAtMillis the node's wall-clock time when it sent the report. It is empty before the
  *     report is sent.
- * @param details further details
+ * @param details the node's store, ports and findings
  */
 public record NodeReport(
         Optional<String> cluster,

@@ -53,10 +53,7 @@ final class ClusterSecret {
         return secrets.stream().anyMatch(secret -> !secret.isEmpty());
     }
 
-    /**
-     * Returns the proofs of the accepting side, one for each secret. The previous secret comes
-     * first.
-     */
+    /** Returns the proofs of the accepting side, one for each secret. */
     List<String> welcomeProofs(Transcript transcript) {
         return secrets.reversed().stream()
                 .map(secret -> proof(secret, PeerFrame.Kind.WELCOME, transcript))
