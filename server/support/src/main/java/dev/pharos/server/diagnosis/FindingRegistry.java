@@ -34,6 +34,7 @@ public final class FindingRegistry implements Findings {
                     FindingKind.ENTRY_UNRESOLVED.code(),
                     FindingKind.NOT_FOUNDED.code(),
                     FindingKind.NO_MAJORITY.code(),
+                    FindingKind.NODE_IN_TROUBLE.code(),
                     "no-leader");
 
     private final Map<Key, Finding> kept =
