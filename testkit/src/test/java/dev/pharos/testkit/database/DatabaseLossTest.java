@@ -117,6 +117,26 @@ final class DatabaseLossTest {
     }
 
     @Test
+    @Tag("all")
+    void theAdviceLeavesOutTheFolderOfAnEarlierChangeBySql() {
+        assumeTrue(kind == DatabaseKind.MYSQL, "the test follows the steps of mysqldump");
+        first.curl().publishUntilAccepted("g", "a", "outdated");
+        server.run("nacos", "UPDATE config_info SET content = 'by hand', md5 = MD5('by hand')");
+        first.curl().publishUntilAccepted("g", "a", "good");
+        TableDump dump = TableDump.take(server, "dump");
+        first.curl().publishUntilAccepted("g", "b", "lost");
+
+        dump.load(_ -> {});
+        await().until(() -> health(first), seen -> seen.contains("changes-lost"));
+        first.curl().publishUntilAccepted("g", "later", "1");
+        assertThat(SetAside.contents(first)).contains(entry("g/a", "outdated"));
+        importAsPrinted(FindingKind.CHANGES_LOST);
+
+        awaitContent(second, "b", "lost");
+        assertThat(second.curl().tryRead("g", "a").body()).isEqualTo("good");
+    }
+
+    @Test
     @RunsRemedy({FindingKind.DATABASE_REPLACED, FindingKind.VERSIONS_DROPPED})
     void keepsItsCopyWhenTheDatabaseIsMadeAnewUntilAnOperatorDecides() {
         first.curl()
@@ -280,10 +300,15 @@ final class DatabaseLossTest {
     /** Imports the files that the first node has set aside. The finding itself stays for a day. */
     private PrintedRemedy importAsPrinted(FindingKind finding) {
         PrintedRemedy remedy = PrintedRemedy.await(finding, first);
+        String printed = health(first);
         try (Stream<Path> files = Files.walk(first.folder().resolve("data/set-aside"))) {
-            files.filter(file -> file.getFileName().toString().matches("public.*\\.zip"))
-                    .sorted()
-                    .forEach(file -> remedy.run("config import", file.toString(), "public"));
+            List<Path> named =
+                    files.filter(file -> file.getFileName().toString().matches("public.*\\.zip"))
+                            .filter(file -> printed.contains("/" + file.getParent().getFileName()))
+                            .sorted()
+                            .toList();
+            assertThat(named).as(printed).isNotEmpty();
+            named.forEach(file -> remedy.run("config import", file.toString(), "public"));
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }

@@ -4,12 +4,17 @@ import static dev.pharos.testkit.database.StorageNode.publication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.pharos.core.config.Author;
+import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.config.ConfigOutcome;
+import dev.pharos.core.config.HistoryGap;
+import dev.pharos.core.config.HistoryRow;
 import dev.pharos.server.spi.finding.Findings.Finding;
 import dev.pharos.server.storage.StorageSettings;
 import dev.pharos.server.storage.tables.DatabaseHistoryStore;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -223,6 +228,68 @@ final class MasterChangeTest {
 
             node.awaitText("a", "one");
             assertThat(node.findings().now()).extracting(Finding::name).contains("changes-lost");
+        }
+    }
+
+    @Test
+    void writeBackRepeatsTheLostChangesAndRecordsTheirGap() throws Exception {
+        try (StorageNode node = StorageNode.start(settings(NacosDatabase.OPERATOR))) {
+            publish(node, "removed", "one");
+            awaitCopied("one");
+            second.promote();
+            publish(node, "added", "lost");
+            long addedMillis = history(node).getLast().changed().atMillis();
+            node.run(
+                    new ConfigCommand.Remove(StorageNode.key("removed"), new Author("ann", ""), 1));
+            first.kill();
+            awaitHeld(node);
+
+            assertThat(node.log().recovery().writeBack()).isEqualTo(2);
+
+            assertThat(second.rows("nacos", "SELECT data_id FROM config_info"))
+                    .containsExactly(List.of("added"));
+            assertThat(history(node).stream().flatMap(row -> HistoryGap.of(row).stream()))
+                    .singleElement()
+                    .satisfies(
+                            gap -> {
+                                assertThat(gap.knownMillis()).isLessThanOrEqualTo(addedMillis);
+                                assertThat(gap.endMillis()).isGreaterThan(addedMillis);
+                            });
+        }
+    }
+
+    private static List<HistoryRow> history(StorageNode node) {
+        return node.configs().snapshot().toCompletableFuture().join().history().stream()
+                .sorted(Comparator.comparingLong(HistoryRow::number))
+                .toList();
+    }
+
+    @Test
+    void aDumpOnTheNewPrimaryDoesNotBringTheFormerPrimaryBack() throws Exception {
+        try (StorageNode node = StorageNode.start(settings(NacosDatabase.OPERATOR))) {
+            publish(node, "a", "dumped");
+            awaitCopied("dumped");
+            second.promote();
+            TableDump dump = TableDump.take(second, "dump");
+            publish(node, "a", "stale");
+            first.kill();
+            awaitHeld(node);
+            node.log().recovery().writeBack();
+            first.restart();
+
+            dump.load(_ -> {});
+            await().until(
+                            () -> node.findings().now().stream().map(Finding::name).toList(),
+                            seen -> seen.contains("database-replaced"));
+            node.log().recovery().acceptLoss();
+
+            node.awaitText("a", "dumped");
+            node.awaitWritable();
+            publish(node, "a", "new");
+            assertThat(second.rows("nacos", "SELECT content FROM config_info"))
+                    .containsExactly(List.of("new"));
+            assertThat(first.rows("nacos", "SELECT content FROM config_info"))
+                    .containsExactly(List.of("stale"));
         }
     }
 

@@ -30,9 +30,8 @@ public final class DatabaseCli {
             name = "write-back",
             description =
                     "Write this node's configurations back to the database. Configurations that"
-                            + " exist only in the database stay unchanged. Versions that it"
-                            + " overwrites"
-                            + " stay in the history.")
+                            + " exist only in the database stay, unless the database has lost their"
+                            + " deletion. Versions that it overwrites stay in the history.")
     void writeBack(@Mixin NodeCommand command) throws IOException {
         long changes =
                 decide(command.node(), "write-back")

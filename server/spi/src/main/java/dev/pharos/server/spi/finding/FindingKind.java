@@ -1027,9 +1027,9 @@ public enum FindingKind {
             "if the primary or the missing nodes can return, start them. If"
                     + " the primary is lost, make sure that it stays stopped, and run"
                     + " `pharos database write-back{options}`.\nThe command makes"
-                    + " that server the primary, and writes the configurations that"
-                    + " it lacks. Configurations that were deleted shortly before the"
-                    + " failover may return"),
+                    + " that server the primary, and repeats the changes of configurations that it "
+                    + "lacks. A namespace that was removed shortly before "
+                    + "the failover may return"),
     DATABASE_FAILED_OVER(
             WARNING,
             OBSERVER,
@@ -1060,27 +1060,30 @@ public enum FindingKind {
             "the database has reverted to an earlier state, so recent changes of configurations"
                     + " and accounts are lost.\n"
                     + "Either a lagging replica became the primary, or an older dump was restored",
-            "the lost versions are saved in the folder set-aside inside the data folder. Import"
-                    + " each zip file with `pharos config import FILE --namespace ID --policy"
+            "these folders have the lost versions, oldest "
+                    + "first: {folders}. Import each zip file in them "
+                    + "with `pharos config import FILE --namespace ID --policy"
                     + " overwrite --apply --force`.\n"
                     + "Each file name begins with the namespace ID. If a namespace was lost,"
                     + " create it first. In a protected namespace, use --request NOTE instead of"
                     + " --apply. The subfolder gray contains gray releases, which you must publish"
                     + " again manually. Removed users and old passwords may be valid again, so"
-                    + " check `pharos user list`. This finding disappears after a day"),
+                    + " check `pharos user list`. This finding disappears after "
+                    + "a day, or when the node restarts"),
     VERSIONS_DROPPED(
             "changes-lost",
             LOSS,
             OBSERVER,
             "the database lost data and an operator decided how to continue, so this node has"
                     + " discarded its versions of {count} configurations",
-            "these versions are saved in the folder set-aside inside the data folder. Import each"
-                    + " zip file with `pharos config import FILE --namespace ID --policy overwrite"
-                    + " --apply --force`.\n"
+            "these versions are saved in {folders}. Import each zip file in that folder with"
+                    + " `pharos config import FILE --namespace ID --policy overwrite --apply"
+                    + " --force`.\n"
                     + "Each file name begins with the namespace ID. If a namespace was lost,"
                     + " create it first. In a protected namespace, use --request NOTE instead of"
                     + " --apply. The subfolder gray contains gray releases, which you must publish"
-                    + " again manually. This finding disappears after a day"),
+                    + " again manually. This finding disappears after a "
+                    + "day, or when the node restarts"),
 
     // Problems with the node and its machine.
     SETTING_UNKNOWN(

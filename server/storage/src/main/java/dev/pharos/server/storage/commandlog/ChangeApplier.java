@@ -347,9 +347,10 @@ public final class ChangeApplier {
             beforeGoingBack.check(session);
         }
         int dropped = guard.admit(served, state, identity, lost.isPresent());
-        lost.ifPresent(lostChanges::report);
+        lost.ifPresent(one -> lostChanges.report(one, guard.foldersOfLoss(one.first())));
         if (isDecided && dropped > 0) {
-            lostChanges.reportDropped(served.counters().revision(), dropped);
+            long revision = served.counters().revision();
+            lostChanges.reportDropped(revision, dropped, guard.foldersOfLoss(revision));
         }
         // A node that has missed commands cannot tell their effects from changes by SQL.
         boolean hasMissedNothing = end.revision() <= served.counters().revision() + 1;

@@ -88,6 +88,7 @@ public final class DatabaseLog implements DatabaseStore {
                         runtime, settings, dependencies, writable, changes, guard, logins, applier);
         this.recovery =
                 new TableRecovery(
+                        worker.connector(),
                         choice(),
                         dependencies.cluster(),
                         applier::served,

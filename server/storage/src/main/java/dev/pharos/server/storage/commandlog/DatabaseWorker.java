@@ -209,6 +209,11 @@ final class DatabaseWorker {
         return choice;
     }
 
+    /** Returns the connector that points to the chosen address. Thread-safe. */
+    Connector connector() {
+        return connector;
+    }
+
     DatabaseStatus status() {
         return status;
     }

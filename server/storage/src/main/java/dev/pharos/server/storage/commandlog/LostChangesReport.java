@@ -4,7 +4,9 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,7 +20,7 @@ record LostChangesReport(NodeRuntime runtime, Findings findings) {
      */
     private static final Duration SHOWN = Duration.ofDays(1);
 
-    void report(AppliedChanges.Lost lost) {
+    void report(AppliedChanges.Lost lost, List<Path> folders) {
         // Writes the names of the affected configurations only to the log file. The warning for the
         // operator leaves them out, because anybody can read that warning without a login.
         if (!lost.targets().isEmpty()) {
@@ -27,18 +29,26 @@ record LostChangesReport(NodeRuntime runtime, Findings findings) {
                     lost.revisions(),
                     String.join(", ", lost.targets()));
         }
-        show(FindingKind.CHANGES_LOST.at(lost.revisions()));
+        show(FindingKind.CHANGES_LOST.at(lost.revisions()).with("folders", names(folders)));
     }
 
     /**
      * Reports that this node has discarded versions of configurations. This happens when an
      * operator accepts a data loss in the database.
      */
-    void reportDropped(long revision, int configs) {
+    void reportDropped(long revision, int configs, List<Path> folders) {
         show(
                 FindingKind.VERSIONS_DROPPED
                         .at(new Phrase("revision {revision}").with("revision", revision))
-                        .with("count", configs));
+                        .with("count", configs)
+                        .with("folders", names(folders)));
+    }
+
+    /** Names only the folders of this loss, because an older folder would undo later changes. */
+    private static Phrase names(List<Path> folders) {
+        return folders.isEmpty()
+                ? new Phrase("none")
+                : Phrase.list(folders.stream().map(Path::toString).toList());
     }
 
     private void show(Findings.Finding finding) {

@@ -26,8 +26,8 @@ record FailoverRule(int addresses, List<ServerState> servers, long databaseId, P
             new Phrase("it is not a synced or ONLINE member of a group that has a majority");
     static final Phrase REPLICA =
             new Phrase(
-                    "it is still a replica. To promote a MySQL server, run STOP REPLICA and RESET"
-                            + " REPLICA ALL");
+                    "it is still a replica. To promote a MySQL server, let it apply its relay"
+                            + " log, and then run STOP REPLICA and RESET REPLICA ALL");
     static final Phrase UNPROVEN =
             new Phrase(
                     "it does not prove that it was promoted, so it may be a replica. The proof"
@@ -48,7 +48,10 @@ record FailoverRule(int addresses, List<ServerState> servers, long databaseId, P
 
     /** Returns the verdict about the best writable server, or empty if no server is writable. */
     Optional<Verdict> decide() {
-        boolean isFound = servers.stream().anyMatch(this::hasOwnDatabase);
+        // The copy on a former primary must not hide a primary that has loaded an older dump.
+        boolean isFound =
+                servers.stream()
+                        .anyMatch(one -> hasOwnDatabase(one) && !one.wasReplacedBy(primary));
         return servers.stream()
                 .filter(one -> one.role() != Role.READ_ONLY && (hasOwnDatabase(one) || !isFound))
                 .map(this::judge)

@@ -31,6 +31,12 @@ final class PeerAgreement {
     static final Phrase TOO_FEW =
             new Phrase("too few nodes answer, and a missing node may still use another server");
 
+    static final Phrase UNCONFIRMED =
+            new Phrase(
+                    "it may no longer be the primary, because another listed server and the"
+                            + " majority of the nodes do not answer. Start that server or those"
+                            + " nodes. If the server is lost, remove its URL from the settings");
+
     private static final Fault CUT_OFF =
             new Fault.Unavailable(
                     new Phrase(
@@ -187,7 +193,7 @@ final class PeerAgreement {
                         || server.writers() > 0
                         || rule.haveAllAnswered()
                         || answers.isMajority();
-        return Optional.of(TOO_FEW).filter(_ -> !isConfirmed);
+        return Optional.of(UNCONFIRMED).filter(_ -> !isConfirmed);
     }
 
     private Optional<Phrase> stillWrites(PeerAnswers answers) {

@@ -3,7 +3,6 @@ package dev.pharos.server.storage.primary;
 import static java.util.Objects.requireNonNull;
 
 import dev.pharos.core.model.Fault;
-import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.store.ClusterStore;
@@ -151,16 +150,6 @@ public final class ServerChoice {
         return open(verdict.server(), progress);
     }
 
-    /** Returns the address that was chosen last, for use in messages. Thread-safe. */
-    public String place() {
-        return connector.place();
-    }
-
-    /** Returns the error for an operator whose command has failed. Thread-safe. */
-    public FaultException unavailable(SQLException failure, Phrase remedy) {
-        return connector.unavailable(failure, remedy);
-    }
-
     private String placeOf(ServerState server) {
         return connector.place(server.address());
     }
@@ -195,14 +184,16 @@ public final class ServerChoice {
 
     /** Fails unless a new connection of another thread may be used. Thread-safe. */
     public void admit(Session session) throws SQLException {
-        ServerState server =
-                chosen.filter(one -> one.objection().isEmpty())
-                        .map(Choice::verdict)
-                        .filter(one -> one instanceof Verdict.Use || recorder.known().term() == 0)
-                        .map(Verdict::server)
-                        .filter(one -> !agreement.isBoundToOther(one.name()))
-                        .orElseThrow(ServerRefusedException::changed);
-        requireLeadsTo(server, session);
+        Choice choice = chosen.orElseThrow(ServerRefusedException::changed);
+        if (choice.objection().isPresent()) {
+            throw new ServerRefusedException(choice.objection().get());
+        }
+        boolean isRecorded =
+                choice.verdict() instanceof Verdict.Use || recorder.known().term() == 0;
+        if (!isRecorded || agreement.isBoundToOther(choice.server().name())) {
+            throw ServerRefusedException.changed();
+        }
+        requireLeadsTo(choice.server(), session);
     }
 
     /**

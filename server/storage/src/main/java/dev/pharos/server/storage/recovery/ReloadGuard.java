@@ -10,7 +10,10 @@ import dev.pharos.server.storage.LocalCopy;
 import dev.pharos.server.storage.changelog.DatabaseIdentity;
 import dev.pharos.server.storage.connection.ReloadRefusedException;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +41,10 @@ public final class ReloadGuard {
     private final LocalCopy copy;
     private final Findings findings;
     private final ConfigReplica replica;
+
+    /** The folders of saved versions, each with the revision that this node served at that time. */
+    private final Map<Path, Long> folders = new LinkedHashMap<>();
+
     private volatile long knownId;
     private volatile boolean awaitsOperator;
 
@@ -108,12 +115,17 @@ public final class ReloadGuard {
                                 .with("removed", replaced.removed()));
             }
         }
-        setAside(replaced.views());
+        // After a loss, each node needs its own files, because its finding names them.
+        List<ConfigView> dropped =
+                hasGoneBack || identity.succeeds(knownId)
+                        ? ReplacedVersions.ofLoss(served, tables, replica.decryption()).views()
+                        : replaced.views();
+        setAside(dropped, served.counters().revision());
         if (!isKnown(identity.id()) || identity.succeeds(knownId)) {
             forgetCommonAccounts();
         }
         knownId = identity.id();
-        return replaced.views().size();
+        return dropped.size();
     }
 
     /**
@@ -155,17 +167,31 @@ public final class ReloadGuard {
         return new ReloadRefusedException(cause, finding.remedyText());
     }
 
-    private void setAside(List<ConfigView> views) throws ReloadRefusedException {
+    /**
+     * Returns the folders with the versions that this node has saved since the first lost revision,
+     * oldest first. A dump is loaded table by table, so the node can notice one loss several times.
+     */
+    public List<Path> foldersOfLoss(long first) {
+        // The database will use the later revisions again, for changes that these folders lack.
+        folders.replaceAll((_, served) -> Math.min(served, first));
+        return folders.keySet().stream()
+                .filter(folder -> folders.getOrDefault(folder, 0L) == first)
+                .toList();
+    }
+
+    private void setAside(List<ConfigView> views, long revision) throws ReloadRefusedException {
         if (views.isEmpty()) {
             return;
         }
         try {
+            Path folder = copy.setAside(views);
+            folders.put(folder, revision);
             LOG.warn(
                     "the database has lost recent versions of {} configurations, such as {}. This"
                             + " node still had these versions, and has saved them in {}",
                     views.size(),
                     views.getFirst().key(),
-                    copy.setAside(views));
+                    folder);
         } catch (IOException e) {
             throw new ReloadRefusedException(
                     new Phrase(

@@ -6,6 +6,7 @@ import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.config.Configuration;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.config.HistoryRow;
+import dev.pharos.core.model.BuiltInUsers;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.server.spi.store.Decryption;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 
 /**
  * The versions of configurations that would be lost if the node reloaded the tables. They are in
@@ -44,7 +46,28 @@ record ReplacedVersions(List<ConfigView> views, int removed) {
      */
     static ReplacedVersions between(
             ConfigState.Snapshot served, ConfigState.Snapshot tables, Decryption decryption) {
-        Set<Version> kept = keptInHistory(served, tables);
+        return between(served, tables, decryption, _ -> true);
+    }
+
+    /**
+     * Works like {@link #between}, but ignores the history rows that other nodes have written about
+     * the same loss.
+     */
+    static ReplacedVersions ofLoss(
+            ConfigState.Snapshot served, ConfigState.Snapshot tables, Decryption decryption) {
+        return between(
+                served,
+                tables,
+                decryption,
+                row -> !row.changed().author().user().equals(BuiltInUsers.DATABASE));
+    }
+
+    private static ReplacedVersions between(
+            ConfigState.Snapshot served,
+            ConfigState.Snapshot tables,
+            Decryption decryption,
+            Predicate<HistoryRow> counts) {
+        Set<Version> kept = keptInHistory(served, tables, counts);
         Set<ConfigKey> present = new HashSet<>();
         for (ConfigView view : tables.views()) {
             if (view.formal().isPresent()) {
@@ -85,12 +108,15 @@ record ReplacedVersions(List<ConfigView> views, int removed) {
      * content by chance, but it belongs to an earlier change.
      */
     private static Set<Version> keptInHistory(
-            ConfigState.Snapshot served, ConfigState.Snapshot tables) {
+            ConfigState.Snapshot served,
+            ConfigState.Snapshot tables,
+            Predicate<HistoryRow> counts) {
         Map<ConfigKey, Long> newestKnown = new HashMap<>();
         served.history().forEach(row -> newestKnown.merge(row.key(), row.number(), Math::max));
         Set<Version> kept = new HashSet<>();
         for (HistoryRow row : tables.history()) {
-            if (row.operation() != HistoryRow.Operation.INSERT
+            if (counts.test(row)
+                    && row.operation() != HistoryRow.Operation.INSERT
                     && row.number() > newestKnown.getOrDefault(row.key(), 0L)) {
                 kept.add(new Version(row.key(), row.grayName(), row.md5()));
             }

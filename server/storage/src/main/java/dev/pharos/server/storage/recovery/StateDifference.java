@@ -10,18 +10,21 @@ import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.config.Configuration;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.config.HistoryRow;
+import dev.pharos.core.config.HistoryRow.VersionKey;
 import dev.pharos.core.config.NamespaceDefinition;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
 
 /**
  * Computes the commands that change the tables from the present state to the wanted state.
@@ -41,11 +44,12 @@ record StateDifference(ConfigState.Snapshot present, ConfigState.Snapshot wanted
         present.views().forEach(view -> left.put(view.key(), view));
         List<ConfigCommand> commands = new ArrayList<>();
         BiPredicate<ConfigKey, ConfigContent> stays = laterVersions();
+        BiFunction<VersionKey, ConfigContent, Optional<Author>> remover = removals();
         for (ConfigView view : wanted.views()) {
             ConfigView there = left.remove(view.key());
-            add(commands, there == null ? empty(view.key()) : there, view, stays);
+            add(commands, there == null ? empty(view.key()) : there, view, stays, remover);
         }
-        left.values().forEach(there -> add(commands, there, empty(there.key()), stays));
+        left.values().forEach(there -> add(commands, there, empty(there.key()), stays, remover));
         return commands;
     }
 
@@ -57,7 +61,8 @@ record StateDifference(ConfigState.Snapshot present, ConfigState.Snapshot wanted
             List<ConfigCommand> commands,
             ConfigView there,
             ConfigView view,
-            BiPredicate<ConfigKey, ConfigContent> stays) {
+            BiPredicate<ConfigKey, ConfigContent> stays,
+            BiFunction<VersionKey, ConfigContent, Optional<Author>> remover) {
         if (view.formal().isPresent()) {
             Configuration formal = view.formal().get();
             if (there.formal()
@@ -73,8 +78,10 @@ record StateDifference(ConfigState.Snapshot present, ConfigState.Snapshot wanted
                                 formal.modified().author(),
                                 0));
             }
-        } else if (isExact && there.formal().isPresent()) {
-            commands.add(new ConfigCommand.Remove(view.key(), RESTORE, 0));
+        } else {
+            there.formal()
+                    .flatMap(one -> remover.apply(new VersionKey(view.key(), ""), one.content()))
+                    .ifPresent(by -> commands.add(new ConfigCommand.Remove(view.key(), by, 0)));
         }
         for (GrayRelease gray : view.grays()) {
             if (there.gray(gray.rule().name())
@@ -84,9 +91,14 @@ record StateDifference(ConfigState.Snapshot present, ConfigState.Snapshot wanted
             }
         }
         for (GrayRelease gray : there.grays()) {
-            if (isExact && view.gray(gray.rule().name()).isEmpty()) {
-                commands.add(
-                        new ConfigCommand.RemoveGray(view.key(), gray.rule().name(), RESTORE, 0));
+            String name = gray.rule().name();
+            if (view.gray(name).isEmpty()) {
+                remover.apply(new VersionKey(view.key(), name), gray.content())
+                        .ifPresent(
+                                by ->
+                                        commands.add(
+                                                new ConfigCommand.RemoveGray(
+                                                        view.key(), name, by, 0)));
             }
         }
     }
@@ -96,21 +108,54 @@ record StateDifference(ConfigState.Snapshot present, ConfigState.Snapshot wanted
      * only if the tables have the last change of that state, and its history lacks the version.
      */
     private BiPredicate<ConfigKey, ConfigContent> laterVersions() {
-        boolean hasLastChange =
-                wanted.history().stream()
-                        .max(Comparator.comparingLong(HistoryRow::number))
-                        .filter(
-                                last ->
-                                        present.history().stream()
-                                                .map(RowIdentity::of)
-                                                .anyMatch(RowIdentity.of(last)::equals))
-                        .isPresent();
-        if (isExact || !hasLastChange) {
+        if (isExact || !hasLastChange()) {
             return (_, _) -> false;
         }
+        Set<Map.Entry<ConfigKey, String>> known = knownContents();
+        return (key, content) -> !known.contains(Map.entry(key, content.md5()));
+    }
+
+    /**
+     * Returns the author of the removal, for a version that only the tables have. Unless the copy
+     * is exact, the version is removed only if the tables have lost its removal, and the wanted
+     * history knows its content.
+     */
+    private BiFunction<VersionKey, ConfigContent, Optional<Author>> removals() {
+        if (isExact) {
+            return (_, _) -> Optional.of(RESTORE);
+        }
+        Map<VersionKey, Author> lost = new HashMap<>();
+        long lastCommon = commonRows().stream().mapToLong(HistoryRow::number).max().orElse(0);
+        for (HistoryRow row : wanted.history()) {
+            if (row.number() > lastCommon && row.operation() == HistoryRow.Operation.DELETE) {
+                lost.put(row.release(), row.changed().author());
+            }
+        }
+        Set<Map.Entry<ConfigKey, String>> known = knownContents();
+        return (version, content) ->
+                Optional.ofNullable(lost.get(version))
+                        .filter(_ -> known.contains(Map.entry(version.key(), content.md5())));
+    }
+
+    private Set<Map.Entry<ConfigKey, String>> knownContents() {
         Set<Map.Entry<ConfigKey, String>> known = new HashSet<>();
         wanted.history().forEach(row -> known.add(Map.entry(row.key(), row.md5())));
-        return (key, content) -> !known.contains(Map.entry(key, content.md5()));
+        return known;
+    }
+
+    /** Returns whether the tables have the newest history row of the wanted state. */
+    boolean hasLastChange() {
+        long last = wanted.history().stream().mapToLong(HistoryRow::number).max().orElse(0);
+        return commonRows().stream().anyMatch(row -> row.number() == last);
+    }
+
+    /** Returns the history rows that both the tables and the wanted state have. */
+    List<HistoryRow> commonRows() {
+        Set<RowIdentity> known =
+                wanted.history().stream().map(RowIdentity::of).collect(Collectors.toSet());
+        return present.history().stream()
+                .filter(row -> known.contains(RowIdentity.of(row)))
+                .toList();
     }
 
     private static boolean isSame(Configuration one, Configuration other) {

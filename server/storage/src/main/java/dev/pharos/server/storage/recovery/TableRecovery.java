@@ -37,6 +37,7 @@ import org.slf4j.LoggerFactory;
  * writes either everything or nothing. Thread-safe. The methods block the caller.
  */
 public record TableRecovery(
+        Connector connector,
         ServerChoice choice,
         ClusterStore cluster,
         Supplier<ConfigState.Snapshot> served,
@@ -60,16 +61,21 @@ public record TableRecovery(
 
     @Override
     public int writeBack() {
-        int count =
-                decide(
-                        rewriter ->
-                                rewriter.write(
-                                        rewriter.compare(served.get(), false),
-                                        _ -> Optional.empty()));
+        int count = decide(this::writeServed);
         LOG.warn(
                 "an operator has written this node's copy of the configurations into the database:"
                         + " changes={}",
                 count);
+        return count;
+    }
+
+    private int writeServed(TableRewriter rewriter) throws SQLException {
+        StateDifference difference = rewriter.compare(served.get(), false);
+        int count = rewriter.write(difference, _ -> Optional.empty());
+        // The new history rows can look like the lost rows, so a reload could not find the gap.
+        if (!difference.wanted().history().isEmpty() && !difference.hasLastChange()) {
+            rewriter.recordGap(difference.commonRows());
+        }
         return count;
     }
 
@@ -108,7 +114,7 @@ public record TableRecovery(
             awaitFollowed();
             return count;
         } catch (SQLException e) {
-            throw choice.unavailable(
+            throw connector.unavailable(
                     e,
                     new Phrase(
                             "this node still serves its local copy; fix the error, and repeat the"
@@ -151,7 +157,7 @@ public record TableRecovery(
                                                 + " database {place} differs from the backup in"
                                                 + " {count} configurations or namespaces (expected:"
                                                 + " {remedy})")
-                                .with("place", choice.place())
+                                .with("place", connector.place())
                                 .with("count", differing)
                                 .with("remedy", remedy));
             }
@@ -169,7 +175,7 @@ public record TableRecovery(
                                     "the restored backup must be written into the database before"
                                             + " the node can start, but {place} reports an error:"
                                             + " {reason}")
-                            .with("place", choice.place())
+                            .with("place", connector.place())
                             .with("reason", SqlErrors.phrase(e)),
                     e);
         }

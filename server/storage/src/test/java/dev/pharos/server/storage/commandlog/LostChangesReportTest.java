@@ -16,7 +16,7 @@ final class LostChangesReportTest {
         ManualRuntime runtime = new ManualRuntime();
         Findings findings = new FindingRegistry();
         new LostChangesReport(runtime, findings)
-                .report(new AppliedChanges.Lost(2, 3, List.of("public/g/a")));
+                .report(new AppliedChanges.Lost(2, 3, List.of("public/g/a")), List.of());
         runtime.pass(Duration.ofHours(23));
         assertThat(findings.now())
                 .singleElement()

@@ -156,6 +156,14 @@ final class FailoverRuleTest {
                                 at(1, READ_ONLY, FIRST, BEHIND)),
                         "use 0"),
                 argumentSet(
+                        "a dump with an earlier id on the primary, beside the former primary",
+                        rule(
+                                2,
+                                new Primary(9, DATABASE, 2, 11, false),
+                                at(0, PRIMARY, FIRST, COMPLETE),
+                                at(1, PRIMARY, FIRST, COMPLETE)),
+                        "use 1"),
+                argumentSet(
                         "a primary that is behind while another server is down",
                         rule(2, FIRST, at(0, PRIMARY, FIRST, BEHIND)),
                         refuse(0, FailoverRule.BEHIND)),
