@@ -22,7 +22,7 @@ final class FailoverReport {
     private final String commandOptions;
     private final Duration catchUpTime;
 
-    private long failovers;
+    private NodeRuntime.Timer expiry = () -> {};
 
     /** The process and the progress of the server that was refused last. */
     private List<Long> refused = List.of();
@@ -44,15 +44,14 @@ final class FailoverReport {
                 place,
                 server.server().process(),
                 term);
+        withdrawFailover(); // A second failover gets its own time.
         findings.report(FindingKind.DATABASE_FAILED_OVER.at(PLACE).with("server", place));
-        long number = ++failovers;
-        runtime.after(SHOWN, runtime.tasks(), () -> expire(number));
+        expiry.cancel();
+        expiry = runtime.after(SHOWN, runtime.tasks(), this::withdrawFailover);
     }
 
-    private synchronized void expire(long number) {
-        if (number == failovers) {
-            findings.withdraw(FindingKind.DATABASE_FAILED_OVER, PLACE.english());
-        }
+    private void withdrawFailover() {
+        findings.withdraw(FindingKind.DATABASE_FAILED_OVER, PLACE.english());
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.pharos.server.storage.primary;
 
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.storage.PeerAnswers;
 import dev.pharos.server.storage.Primary;
 import dev.pharos.server.storage.changelog.DatabaseIdentity;
 import dev.pharos.server.storage.primary.ServerState.Data;
@@ -130,6 +131,18 @@ record FailoverRule(int addresses, List<ServerState> servers, long databaseId, P
                 .filter(one -> haveAllAnswered() || one.data() != Data.EMPTY)
                 .filter(one -> !hasOwnDatabase(one) || one.recorded().term() >= primary.term())
                 .findFirst();
+    }
+
+    /** Gathers the nodes on one member of a group, because writes on different members conflict. */
+    boolean hasBetterMember(ServerState own, PeerAnswers peers) {
+        long ownWriters = 1 + peers.writersOf(own.process());
+        for (ServerState one : servers) {
+            long votes = peers.writersOf(one.process()) + (one.address() < own.address() ? 1 : 0);
+            if (own.role() == Role.MEMBER && one.role() == Role.MEMBER && votes > ownWriters) {
+                return true;
+            }
+        }
+        return false;
     }
 
     boolean haveAllAnswered() {

@@ -260,9 +260,12 @@ public final class ServerChoice {
         agreement.revoke();
     }
 
-    /** Renews the lease, and makes the worker choose again after a failover. Thread-safe. */
+    /** Renews the lease, and makes the worker follow the other nodes' server. Thread-safe. */
     public void askPeers() {
-        agreement.ask(OptionalLong.empty());
+        PeerAnswers answers = agreement.ask(OptionalLong.empty());
+        if (chosen.filter(one -> one.rule().hasBetterMember(one.server(), answers)).isPresent()) {
+            agreement.revoke();
+        }
     }
 
     /** Makes the worker choose again if its server has changed its role. Thread-safe. */

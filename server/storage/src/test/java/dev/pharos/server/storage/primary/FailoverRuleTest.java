@@ -13,10 +13,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.spi.store.ClusterStore.Position;
+import dev.pharos.server.storage.PeerAnswers;
 import dev.pharos.server.storage.Primary;
+import dev.pharos.server.storage.ServerUse;
 import dev.pharos.server.storage.connection.Server;
 import dev.pharos.server.storage.primary.ServerState.Data;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -278,6 +285,35 @@ final class FailoverRuleTest {
             case Verdict.FailOver(var server) -> "fail over " + server.address();
             case Verdict.Refuse(var server, var reason) -> refuse(server.address(), reason);
         };
+    }
+
+    @Test
+    void aNodeLeavesItsMemberForTheMemberOfTheOtherNodes() {
+        ServerState first = at(0, MEMBER, GROUP, COMPLETE);
+        ServerState second = at(1, MEMBER, GROUP, COMPLETE);
+        FailoverRule rule = rule(2, GROUP, first, second);
+
+        assertThat(rule.hasBetterMember(first, writingTo(second, second))).isTrue();
+        assertThat(rule.hasBetterMember(second, writingTo(first, second))).isFalse();
+        // Of two nodes on different members, exactly one node moves.
+        assertThat(rule.hasBetterMember(first, writingTo(second))).isFalse();
+        assertThat(rule.hasBetterMember(second, writingTo(first))).isTrue();
+        assertThat(rule.hasBetterMember(second, writingTo())).isFalse();
+    }
+
+    private static PeerAnswers writingTo(ServerState... servers) {
+        Map<String, ServerUse> uses = new HashMap<>();
+        for (ServerState one : servers) {
+            var process = OptionalLong.of(one.process());
+            uses.put(
+                    "node" + uses.size(),
+                    new ServerUse(
+                            GROUP,
+                            new Position(DATABASE, 0, Optional.empty()),
+                            process,
+                            OptionalLong.empty()));
+        }
+        return new PeerAnswers(uses, 0, 3);
     }
 
     @Test
