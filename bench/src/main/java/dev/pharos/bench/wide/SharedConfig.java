@@ -38,6 +38,7 @@ final class SharedConfig {
                         count,
                         i -> {
                             GrpcLoadConnection one = clients.connect(i, push -> pushed(i, push));
+                            one.require(read);
                             one.require(listen);
                             return one;
                         });

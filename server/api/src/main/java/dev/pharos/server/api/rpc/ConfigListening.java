@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** The configurations that one gRPC client listens to, and the notifications about them. */
@@ -38,6 +40,10 @@ final class ConfigListening {
     private final ListenSession session;
     private final ClientCache cache;
     private final boolean listensLate;
+    private final RelistenDelay relisten = new RelistenDelay();
+
+    /** Whether the client has neither read nor listened on this connection. */
+    private volatile boolean isNew = true;
 
     ConfigListening(
             GrpcConnection connection,
@@ -63,6 +69,19 @@ final class ConfigListening {
     /** Returns whether the SDK repeats its listen requests only long after a reconnect. */
     boolean listensLate() {
         return listensLate;
+    }
+
+    /**
+     * Returns a stage that completes when a listen request may be answered. A client that has just
+     * started reads first. So a client that listens first, and has contents, has reconnected.
+     */
+    CompletionStage<Void> awaitAnswerTime(
+            List<ListenedConfig> named, List<ListenedConfig> changed) {
+        boolean hasReconnected = isNew && named.stream().anyMatch(one -> !one.md5().isEmpty());
+        isNew = false;
+        return hasReconnected && changed.isEmpty() && connection.setup().isJavaSdk()
+                ? relisten.begin(services.runtime())
+                : CompletableFuture.completedStage(null);
     }
 
     void hasListened() {
@@ -110,6 +129,7 @@ final class ConfigListening {
      * constantly would never be notified.
      */
     void delayFetched(ConfigKey key) {
+        isNew = false;
         if (listensLate) {
             services.configs().listeners().noteRead(connection.id());
         }
@@ -146,6 +166,7 @@ final class ConfigListening {
         }
         announced.add(changed.key());
         session.notified();
+        relisten.end();
         return connection.offer(new ConfigPush(changed, listening));
     }
 

@@ -250,7 +250,11 @@ record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
         ConnectedClient client = call.client();
         return client.inOrder(
                         () -> isWanted ? listen(named, reader, call) : unlisten(named, client))
-                .thenApply(changed -> changed(call, changed));
+                .thenCompose(
+                        changed ->
+                                client.listening()
+                                        .awaitAnswerTime(named, changed)
+                                        .thenApply(_ -> changed(call, changed)));
     }
 
     private CompletionStage<List<ListenedConfig>> unlisten(

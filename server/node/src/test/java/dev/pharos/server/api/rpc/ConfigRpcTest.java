@@ -185,6 +185,16 @@ final class ConfigRpcTest {
     }
 
     @Test
+    void letsAReconnectedJavaClientWaitIfNothingHasChanged() {
+        publish("'content':'a'");
+        RpcProbe java = node.client("{\"clientVersion\":\"Nacos-Java-Client:v3.1.1\"}");
+        long startNanos = System.nanoTime();
+        assertThat(listen(java, "'md5':'" + MD5_OF_A + "'")).isEmpty();
+        assertThat(Duration.ofNanos(System.nanoTime() - startNanos))
+                .isGreaterThanOrEqualTo(RelistenDelay.TIME);
+    }
+
+    @Test
     void doesNotNotifyOfUnchangedContent() {
         publish("'content':'a'");
         listen("'md5':'" + MD5_OF_A + "'");
