@@ -1033,7 +1033,7 @@ public enum FindingKind {
     DATABASE_FAILED_OVER(
             WARNING,
             OBSERVER,
-            "the database has failed over, so the nodes now write to another server, at {server}",
+            "the database has failed over, so the nodes have switched to another server, at {server}",
             "if the former primary returns, make it a replica of the new primary. A"
                     + " member of a Galera cluster needs no action.\n"
                     + "If the former primary has changes that were not replicated, first rebuild"

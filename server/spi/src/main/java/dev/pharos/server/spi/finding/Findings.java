@@ -2,6 +2,8 @@ package dev.pharos.server.spi.finding;
 
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.Resource;
+import dev.pharos.server.spi.NodeRuntime;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -139,6 +141,15 @@ public interface Findings {
         } else {
             withdraw(finding.kind(), finding.place());
         }
+    }
+
+    /**
+     * Reports an event, such as a failover. It is shown for a fixed time, because the node cannot
+     * know when an operator has seen it. Each event needs a place of its own.
+     */
+    default void reportFor(Duration time, Finding event, NodeRuntime runtime) {
+        report(event);
+        runtime.after(time, runtime.tasks(), () -> withdraw(event.kind(), event.place()));
     }
 
     /** Reports these findings of one kind, and withdraws all other findings of that kind. */

@@ -14,10 +14,6 @@ import org.slf4j.LoggerFactory;
 record LostChangesReport(NodeRuntime runtime, Findings findings) {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
 
-    /**
-     * How long the warning about lost changes is shown. It expires after a fixed time, because the
-     * node cannot know when an operator has seen it.
-     */
     private static final Duration SHOWN = Duration.ofDays(1);
 
     void report(AppliedChanges.Lost lost, List<Path> folders) {
@@ -52,8 +48,6 @@ record LostChangesReport(NodeRuntime runtime, Findings findings) {
     }
 
     private void show(Findings.Finding finding) {
-        findings.report(finding);
-        runtime.after(
-                SHOWN, runtime.tasks(), () -> findings.withdraw(finding.kind(), finding.place()));
+        findings.reportFor(SHOWN, finding, runtime);
     }
 }

@@ -15,6 +15,7 @@ import org.slf4j.LoggerFactory;
 final class FailoverReport {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
     private static final Phrase PLACE = new Phrase("database");
+    private static final Phrase EVENT = new Phrase("database {server}, term {term}");
     private static final Duration SHOWN = Duration.ofHours(1);
 
     private final NodeRuntime runtime;
@@ -22,13 +23,10 @@ final class FailoverReport {
     private final String commandOptions;
     private final Duration catchUpTime;
 
-    private NodeRuntime.Timer expiry = () -> {};
-
     /** The process and the progress of the server that was refused last. */
     private List<Long> refused = List.of();
 
     private long refusedSinceNanos;
-    private boolean awaitsOperator;
 
     FailoverReport(
             NodeRuntime runtime, Findings findings, String commandOptions, Duration catchUpTime) {
@@ -38,20 +36,15 @@ final class FailoverReport {
         this.catchUpTime = catchUpTime;
     }
 
-    synchronized void failedOver(String place, ServerState server, long term) {
+    void failedOver(String place, ServerState server, long term) {
         LOG.warn(
                 "the database has failed over to another server: address={} server=\"{}\" term={}",
                 place,
                 server.server().process(),
                 term);
-        withdrawFailover(); // A second failover gets its own time.
-        findings.report(FindingKind.DATABASE_FAILED_OVER.at(PLACE).with("server", place));
-        expiry.cancel();
-        expiry = runtime.after(SHOWN, runtime.tasks(), this::withdrawFailover);
-    }
-
-    private void withdrawFailover() {
-        findings.withdraw(FindingKind.DATABASE_FAILED_OVER, PLACE.english());
+        Phrase event = EVENT.with("server", place).with("term", term);
+        findings.reportFor(
+                SHOWN, FindingKind.DATABASE_FAILED_OVER.at(event).with("server", place), runtime);
     }
 
     /**
@@ -65,7 +58,7 @@ final class FailoverReport {
             refused = state;
             refusedSinceNanos = runtime.awakeNanos();
         }
-        if (runtime.awakeNanos() - refusedSinceNanos < catchUpTime.toNanos()) {
+        if (!awaitsOperator()) {
             return new ServerRefusedException(reason);
         }
         Findings.Finding finding =
@@ -74,18 +67,17 @@ final class FailoverReport {
                         .with("server", place)
                         .with("reason", reason)
                         .with("options", commandOptions);
-        awaitsOperator = true;
         findings.report(finding);
         return new ReloadRefusedException(reason, finding.remedyText());
     }
 
     synchronized boolean awaitsOperator() {
-        return awaitsOperator;
+        return !refused.isEmpty()
+                && runtime.awakeNanos() - refusedSinceNanos >= catchUpTime.toNanos();
     }
 
     synchronized void release() {
         findings.withdraw(FindingKind.FAILOVER_HELD, PLACE.english());
         refused = List.of();
-        awaitsOperator = false;
     }
 }

@@ -50,11 +50,9 @@ public final class ServerChoice {
 
     private int usedAddress = -1;
 
-    /** Whether {@link #confirm} has succeeded on the worker's connection. */
-    private boolean isConfirmed;
-
     /** An accepted server. With an objection, the node may read from it, but not write to it. */
-    private record Choice(FailoverRule rule, Verdict verdict, Optional<Phrase> objection) {
+    private record Choice(
+            FailoverRule rule, Verdict verdict, Optional<Phrase> objection, boolean isConfirmed) {
         ServerState server() {
             return verdict.server();
         }
@@ -146,7 +144,7 @@ public final class ServerChoice {
         if (objection.isEmpty()) {
             report.release();
         }
-        chosen = Optional.of(new Choice(rule, verdict, objection));
+        chosen = Optional.of(new Choice(rule, verdict, objection, false));
         return open(verdict.server(), progress);
     }
 
@@ -204,7 +202,7 @@ public final class ServerChoice {
         Choice choice = chosen.orElseThrow(ServerRefusedException::changed);
         ServerState server = choice.server();
         // After this node has lost its permit, only a new survey shows the primary.
-        if (server.role() == Role.READ_ONLY || (isConfirmed && !agreement.isGranted())) {
+        if (server.role() == Role.READ_ONLY || (choice.isConfirmed() && !agreement.isGranted())) {
             throw ServerRefusedException.changed();
         }
         if (choice.objection().isPresent()) {
@@ -212,8 +210,8 @@ public final class ServerChoice {
         }
         Primary recorded = recorder.record(session, server, () -> agree(session, choice));
         agreement.grant(server);
-        chosen = Optional.of(new Choice(choice.rule(), new Verdict.Use(server), Optional.empty()));
-        isConfirmed = true;
+        Verdict use = new Verdict.Use(server);
+        chosen = Optional.of(new Choice(choice.rule(), use, Optional.empty(), true));
         boolean isOtherMember =
                 server.role() == Role.MEMBER && usedAddress >= 0 && usedAddress != server.address();
         if (isOtherMember || (used.term() > 0 && !used.names(server.name()))) {
@@ -256,7 +254,6 @@ public final class ServerChoice {
 
     /** Records that the worker has closed its connection. */
     public void disconnected() {
-        isConfirmed = false;
         agreement.revoke();
     }
 

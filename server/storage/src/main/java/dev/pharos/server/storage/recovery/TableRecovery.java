@@ -91,7 +91,13 @@ public record TableRecovery(
                     new Phrase(
                             "this node is in sync with the database, so there is nothing to"
                                     + " decide");
-            Phrase reason = log.refusal().map(Fault::phrase).orElse(inSync);
+            Phrase wait =
+                    new Phrase(
+                            "the nodes still wait for the database. If they need a decision, `pharos doctor` will name the command");
+            Phrase reason =
+                    log.refusal()
+                            .map(fault -> Phrase.clauses(List.of(fault.phrase(), wait)))
+                            .orElse(inSync);
             throw FaultException.failedPrecondition(
                     new Phrase("database"), new Phrase("recovery"), reason);
         }
