@@ -7,10 +7,13 @@ import static org.awaitility.Awaitility.await;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.service.encryption.KeyFile;
+import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.testkit.database.DatabaseKind;
 import dev.pharos.testkit.database.DatabaseServer;
 import dev.pharos.testkit.database.NacosDatabase;
+import dev.pharos.testkit.database.TableDump;
 import dev.pharos.testkit.machine.FreePorts;
+import dev.pharos.testkit.remedy.PrintedRemedy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -163,6 +166,37 @@ final class EncryptionTest {
                                         "SELECT content FROM config_info WHERE data_id ="
                                                 + " 'cipher-a'"))
                         .containsExactly(List.of(SECRET + "-r"));
+            }
+        }
+    }
+
+    @Test
+    void writeBackRepeatsALostConversionAndTheDeletionOfASecret() throws IOException {
+        Path keys = Files.writeString(folder.resolve("keys"), KeyFile.newKey());
+        try (DatabaseServer database = DatabaseKind.MYSQL.start(folder.resolve("db"))) {
+            NacosDatabase.create(database);
+            try (NodeProcess node =
+                            NodeProcess.start(
+                                    folder.resolve("node"),
+                                    flags(keys, NacosDatabase.flags(database)));
+                    Curl curl = new Curl(node.address())) {
+                curl.publishUntilAccepted("g", "cipher-kept", SECRET + "-k");
+                curl.publishUntilAccepted("g", "cipher-deleted", SECRET + "-d");
+                TableDump dump = TableDump.take(database, "dump");
+                curl.ask("DELETE", CONFIGS, "group", "g", "dataId", "cipher-deleted");
+                curl.publishUntilAccepted("g", "lost", "no secret");
+                convert(curl, "PUT");
+                node.stop();
+                dump.load(_ -> {});
+                // With another id, the node waits for a decision, as it does for a lagging replica.
+                database.run("nacos", "UPDATE pharos_state SET revision = 1 WHERE id = 4");
+                node.restart();
+
+                PrintedRemedy.await(FindingKind.DATABASE_REPLACED, node).run("database write-back");
+
+                assertThat(curl.tryRead("g", "cipher-deleted").statusCode()).isEqualTo(404);
+                assertThat(curl.read("g", "cipher-kept")).isEqualTo(SECRET + "-k");
+                await().untilAsserted(() -> assertThat(tablesWithSecret(database)).isEmpty());
             }
         }
     }

@@ -137,6 +137,59 @@ final class DatabaseLossTest {
     }
 
     @Test
+    @Tag("all")
+    @RunsRemedy(FindingKind.REMOVALS_LOST)
+    void advisesNoImportIfOnlyADeletionIsLost() {
+        assumeTrue(kind == DatabaseKind.MYSQL, "the test follows the steps of mysqldump");
+        first.curl().publishUntilAccepted("g", "a", "deleted");
+        TableDump dump = TableDump.take(server, "dump");
+        first.curl().ask("DELETE", "/v1/cs/configs", "group", "g", "dataId", "a");
+        first.stop();
+
+        dump.load(_ -> {});
+        first.restart();
+
+        PrintedRemedy.await(FindingKind.REMOVALS_LOST, first).run("user list");
+        awaitContent(first, "a", "deleted");
+    }
+
+    @Test
+    void aNodeWithAnOutdatedCopyAdvisesNoImportAfterAWriteBack() {
+        first.curl().publishUntilAccepted("g", "a", "outdated");
+        awaitContent(second, "a", "outdated");
+        second.stop();
+        first.curl().publishUntilAccepted("g", "a", "good");
+        NacosDatabase.create(server);
+        await().until(() -> health(first), seen -> seen.contains("database-replaced"));
+        runAsPrinted(first, "write-back");
+
+        second.restart();
+
+        awaitContent(second, "a", "good");
+        assertThat(health(second)).doesNotContain("changes-lost");
+    }
+
+    @Test
+    @Tag("all")
+    void theAdviceLeavesOutTheFolderOfAFormerDatabase() {
+        assumeTrue(kind == DatabaseKind.MYSQL, "the test follows the steps of mysqldump");
+        for (int i = 0; i < 10; i++) {
+            first.curl().publishUntilAccepted("g", "a", "outdated " + i);
+        }
+        NacosDatabase.create(server);
+        await().until(() -> health(first), seen -> seen.contains("database-replaced"));
+        runAsPrinted(first, "accept-loss");
+        first.curl().publishUntilAccepted("g", "a", "good");
+        TableDump dump = TableDump.take(server, "dump");
+        first.curl().publishUntilAccepted("g", "b", "lost");
+
+        dump.load(_ -> {});
+
+        String remedy = PrintedRemedy.await(FindingKind.CHANGES_LOST, first).text();
+        assertThat(remedy).containsOnlyOnce("set-aside");
+    }
+
+    @Test
     @RunsRemedy({FindingKind.DATABASE_REPLACED, FindingKind.VERSIONS_DROPPED})
     void keepsItsCopyWhenTheDatabaseIsMadeAnewUntilAnOperatorDecides() {
         first.curl()

@@ -1,6 +1,7 @@
 package dev.pharos.testkit.database;
 
 import dev.pharos.core.config.ConfigView;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.storage.LocalCopy;
 import dev.pharos.server.storage.Primary;
 import java.nio.file.Path;
@@ -45,6 +46,11 @@ final class MemoryCopy implements LocalCopy {
     @Override
     public void forgetCommonAccounts() {
         throw new AssertionError("the database has changed");
+    }
+
+    @Override
+    public Phrase node() {
+        return new Phrase("this node");
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.pharos.testkit.database;
 
 import dev.pharos.core.config.ConfigView;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.storage.LocalCopy;
 import dev.pharos.server.storage.Primary;
 import java.nio.file.Path;
@@ -37,6 +38,11 @@ public record NoLocalCopy() implements LocalCopy {
 
     @Override
     public void forgetCommonAccounts() {}
+
+    @Override
+    public Phrase node() {
+        return new Phrase("this node");
+    }
 
     @Override
     public String commandOptions() {

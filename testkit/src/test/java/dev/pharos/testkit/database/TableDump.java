@@ -8,9 +8,9 @@ import java.util.function.Consumer;
  * All tables of the database at one moment, which can be loaded again in the steps of {@code
  * mysqldump}: for each table in the order of the names, drop, create and fill.
  */
-record TableDump(DatabaseServer server, List<String> steps) {
+public record TableDump(DatabaseServer server, List<String> steps) {
     /** Copies the tables into the database {@code name}. */
-    static TableDump take(DatabaseServer server, String name) {
+    public static TableDump take(DatabaseServer server, String name) {
         server.run("DROP DATABASE IF EXISTS " + name + "; CREATE DATABASE " + name);
         List<String> steps = new ArrayList<>();
         for (List<String> row : server.rows("nacos", "SHOW TABLES")) {
@@ -30,7 +30,7 @@ record TableDump(DatabaseServer server, List<String> steps) {
     /**
      * Loads the tables, and calls {@code after} with each statement. Fails: as the statement does.
      */
-    void load(Consumer<String> after) {
+    public void load(Consumer<String> after) {
         for (String step : steps) {
             server.run("nacos", step);
             after.accept(step);

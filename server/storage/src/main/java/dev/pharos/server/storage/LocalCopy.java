@@ -2,6 +2,7 @@ package dev.pharos.server.storage;
 
 import dev.pharos.core.config.ConfigState;
 import dev.pharos.core.config.ConfigView;
+import dev.pharos.core.model.Phrase;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -53,4 +54,7 @@ public interface LocalCopy {
      * leading space.
      */
     String commandOptions();
+
+    /** Names the node that has these files, for an operator who asks any node of the cluster. */
+    Phrase node();
 }

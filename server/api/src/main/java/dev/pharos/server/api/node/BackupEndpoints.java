@@ -27,10 +27,15 @@ import java.util.concurrent.Executor;
  *
  * @param database the recovery operations for the database, or empty if the node has no database
  * @param onStored records that a caller has stored a backup, and may block
+ * @param onWrittenBack runs after a write-back, and may block
  * @param tasks the executor for work that may block
  */
 public record BackupEndpoints(
-        BackupSource backups, Optional<DatabaseControl> database, Runnable onStored, Executor tasks)
+        BackupSource backups,
+        Optional<DatabaseControl> database,
+        Runnable onStored,
+        Runnable onWrittenBack,
+        Executor tasks)
         implements Endpoints {
     private static final Phrase LOST_FOR_GOOD =
             new Phrase(
@@ -106,6 +111,7 @@ public record BackupEndpoints(
 
     private HttpResponse writeBack() {
         int changes = control().writeBack();
+        onWrittenBack.run();
         return Results.object(json -> json.number("changes", changes));
     }
 

@@ -72,8 +72,9 @@ final class ConfigListening {
     }
 
     /**
-     * Returns a stage that completes when a listen request may be answered. A client that has just
-     * started reads first. So a client that listens first, and has contents, has reconnected.
+     * Returns a stage that completes when a listen request may be answered. A new client usually
+     * reads before it listens. If its first request is a listen request with an md5, it counts as
+     * reconnected.
      */
     CompletionStage<Void> awaitAnswerTime(
             List<ListenedConfig> named, List<ListenedConfig> changed) {

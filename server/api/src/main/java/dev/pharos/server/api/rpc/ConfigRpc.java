@@ -248,13 +248,14 @@ record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
         boolean isWanted = call.json().flag("listen", true);
         ConfigReader reader = reader(call, Optional.empty());
         ConnectedClient client = call.client();
+        RpcCall bare = call.withoutBody();
         return client.inOrder(
                         () -> isWanted ? listen(named, reader, call) : unlisten(named, client))
                 .thenCompose(
                         changed ->
                                 client.listening()
                                         .awaitAnswerTime(named, changed)
-                                        .thenApply(_ -> changed(call, changed)));
+                                        .thenApply(_ -> changed(bare, changed)));
     }
 
     private CompletionStage<List<ListenedConfig>> unlisten(

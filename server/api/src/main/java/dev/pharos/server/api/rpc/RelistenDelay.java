@@ -10,8 +10,8 @@ import java.util.concurrent.CompletionStage;
  *
  * <p>If a node stops during the client's health check, the client reconnects twice in a row. If the
  * first connection answers the listen request just before the client abandons it, the client does
- * not listen on the second connection for three minutes. Without an answer, it listens there at
- * once.
+ * not listen on the second connection for three minutes. If the request is still unanswered, the
+ * client repeats it there at once.
  */
 final class RelistenDelay {
     /** Much longer than a reconnect takes, and much shorter than the client's request timeout. */

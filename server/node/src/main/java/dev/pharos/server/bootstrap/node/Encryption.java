@@ -104,14 +104,7 @@ public final class Encryption {
      */
     Endpoints start(NodeCore node, Runnable linkCheck) {
         DurableLog log = node.log();
-        var service =
-                new EncryptionService(
-                        node.runtime(),
-                        node.writer("config"),
-                        state.of(EncryptionState.SUBJECT),
-                        state.configs(),
-                        node.view(),
-                        keys);
+        EncryptionService service = service(node);
         if (keys.isSet()) {
             List<ContentStore> stores = new ArrayList<>();
             log.tables().ifPresent(tables -> stores.add(tables.contents()));
@@ -125,6 +118,16 @@ public final class Encryption {
                 FindingWatch.start(node.runtime(), node.findings(), LASTING_CHECKS, this::check)
                         ::close);
         return new EncryptionEndpoints(service, log.database().isPresent(), linkCheck);
+    }
+
+    EncryptionService service(NodeCore node) {
+        return new EncryptionService(
+                node.runtime(),
+                node.writer("config"),
+                state.of(EncryptionState.SUBJECT),
+                state.configs(),
+                node.view(),
+                keys);
     }
 
     private List<Findings.Finding> check() {

@@ -294,6 +294,7 @@ public final class HttpApis {
                         node.log().backups(),
                         node.log().database(),
                         () -> node.lastBackup().record(runtime.millis()),
+                        node.encryption().service(node)::repeatConversion,
                         runtime.tasks()));
     }
 

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * Stores a local copy of the database's configurations, in the snapshot format. It also manages the
  * related files in the same folder.
  */
-record ConfigCopyFile(Path folder) implements LocalCopy {
+record ConfigCopyFile(Path folder, Phrase node) implements LocalCopy {
     private static final ChecksummedFile.Kind KIND =
             // "PHAROSCF" in ASCII
             new ChecksummedFile.Kind(new Phrase("copy of configurations"), 0x504841524f534346L, 1);

@@ -68,6 +68,11 @@ public record DatabaseStorage(
             ConflictPolicy policy,
             Findings findings,
             Optional<ClusterRuntime> cluster) {
+        private Phrase node() {
+            return cluster.map(one -> new Phrase("node {node}").with("node", one.self().address()))
+                    .orElseGet(() -> new Phrase("this node"));
+        }
+
         /**
          * Returns the storage that the settings select: {@code disk}, with or without a database.
          */
@@ -203,7 +208,7 @@ public record DatabaseStorage(
                         state,
                         state.configs(),
                         new ChangeLogCodec(),
-                        new ConfigCopyFile(options.folder()),
+                        new ConfigCopyFile(options.folder(), options.node()),
                         options.findings(),
                         options.cluster()
                                 .<ClusterStore>map(ClusterRuntime::store)

@@ -76,6 +76,14 @@ public record EncryptionService(
         return begin(caller, key);
     }
 
+    /** Encrypts everything again if encryption is on. A database may have lost a conversion. */
+    public void repeatConversion() {
+        String key = state.view().key();
+        if (!key.isEmpty()) {
+            await(commands.log().append(new EncryptionCommand.Begin(key)));
+        }
+    }
+
     /**
      * Turns encryption off, so that all contents are stored as clear text again.
      *

@@ -1027,13 +1027,15 @@ public enum FindingKind {
             "if the primary or the missing nodes can return, start them. If"
                     + " the primary is lost, make sure that it stays stopped, and run"
                     + " `pharos database write-back{options}`.\nThe command makes"
-                    + " that server the primary, and repeats the changes of configurations that it "
-                    + "lacks. A namespace that was removed shortly before "
+                    + " that server the primary, and writes the missing "
+                    + "publications and deletions to "
+                    + "it. A namespace that was removed shortly before "
                     + "the failover may return"),
     DATABASE_FAILED_OVER(
             WARNING,
             OBSERVER,
-            "the database has failed over, so the nodes have switched to another server, at {server}",
+            "the database has failed over, so the nodes have switched to "
+                    + "another server, at {server}",
             "if the former primary returns, make it a replica of the new primary. A"
                     + " member of a Galera cluster needs no action.\n"
                     + "If the former primary has changes that were not replicated, first rebuild"
@@ -1060,30 +1062,45 @@ public enum FindingKind {
             "the database has reverted to an earlier state, so recent changes of configurations"
                     + " and accounts are lost.\n"
                     + "Either a lagging replica became the primary, or an older dump was restored",
-            "these folders have the lost versions, oldest "
-                    + "first: {folders}. Import each zip file in them "
-                    + "with `pharos config import FILE --namespace ID --policy"
-                    + " overwrite --apply --force`.\n"
-                    + "Each file name begins with the namespace ID. If a namespace was lost,"
-                    + " create it first. In a protected namespace, use --request NOTE instead of"
-                    + " --apply. The subfolder gray contains gray releases, which you must publish"
-                    + " again manually. Removed users and old passwords may be valid again, so"
-                    + " check `pharos user list`. This finding disappears after "
-                    + "a day, or when the node restarts"),
+            "{node} has saved the lost versions in these folders, oldest "
+                    + "first: {folders}. Import each zip file in them with `pharos "
+                    + "config import FILE --namespace ID --policy overwrite --apply "
+                    + "--force`. The command also replaces changes that were made "
+                    + "after the loss, so run it without --apply first.\n"
+                    + "Each file name begins with the namespace ID. If a namespace "
+                    + "was lost, create it first. In a protected namespace, use "
+                    + "--request NOTE instead of --apply. The subfolder gray contains "
+                    + "gray releases, which you must publish again manually. Deleted "
+                    + "configurations, removed users and old passwords may be back, "
+                    + "so check the configurations and `pharos user list`. This "
+                    + "finding disappears after a day, or when the node restarts"),
+    REMOVALS_LOST(
+            "changes-lost",
+            LOSS,
+            OBSERVER,
+            "the database has reverted to an earlier state, so recent changes of configurations"
+                    + " and accounts are lost.\n"
+                    + "Either a lagging replica became the primary, or an older dump was restored",
+            "no content needs to be imported. Deleted configurations, "
+                    + "removed users and old passwords may be back, so check the "
+                    + "configurations and `pharos user list`.\n"
+                    + "This finding disappears after a day, or when the node restarts"),
     VERSIONS_DROPPED(
             "changes-lost",
             LOSS,
             OBSERVER,
             "the database lost data and an operator decided how to continue, so this node has"
                     + " discarded its versions of {count} configurations",
-            "these versions are saved in {folders}. Import each zip file in that folder with"
-                    + " `pharos config import FILE --namespace ID --policy overwrite --apply"
-                    + " --force`.\n"
-                    + "Each file name begins with the namespace ID. If a namespace was lost,"
-                    + " create it first. In a protected namespace, use --request NOTE instead of"
-                    + " --apply. The subfolder gray contains gray releases, which you must publish"
-                    + " again manually. This finding disappears after a "
-                    + "day, or when the node restarts"),
+            "{node} has saved the lost versions in these folders, oldest "
+                    + "first: {folders}. Import each zip file in them with `pharos "
+                    + "config import FILE --namespace ID --policy overwrite --apply "
+                    + "--force`. The command also replaces changes that were made "
+                    + "after the loss, so run it without --apply first.\n"
+                    + "Each file name begins with the namespace ID. If a namespace "
+                    + "was lost, create it first. In a protected namespace, use "
+                    + "--request NOTE instead of --apply. The subfolder gray contains "
+                    + "gray releases, which you must publish again manually. This "
+                    + "finding disappears after a day, or when the node restarts"),
 
     // Problems with the node and its machine.
     SETTING_UNKNOWN(

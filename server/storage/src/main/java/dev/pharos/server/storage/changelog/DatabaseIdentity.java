@@ -17,8 +17,9 @@ import java.util.OptionalLong;
  *     releases of Pharos assign no id.
  * @param predecessor the id of an earlier database, if an operator has decided that this database
  *     replaces it
+ * @param decidedAt the revision of the predecessor that the node of that decision served
  */
-public record DatabaseIdentity(long id, OptionalLong predecessor) {
+public record DatabaseIdentity(long id, OptionalLong predecessor, long decidedAt) {
     public static final long NONE = 0;
 
     /**
@@ -28,6 +29,7 @@ public record DatabaseIdentity(long id, OptionalLong predecessor) {
     static final int ID_ROW = 4;
 
     static final int PREDECESSOR_ROW = 5;
+    private static final int DECIDED_AT_ROW = 21;
     private static final String ROW = "pharos_state (id, script, revision) VALUES (?, 0, ?)";
 
     public static DatabaseIdentity read(Session session) throws SQLException {
@@ -38,7 +40,8 @@ public record DatabaseIdentity(long id, OptionalLong predecessor) {
         Long predecessor = rows.get((long) PREDECESSOR_ROW);
         return new DatabaseIdentity(
                 rows.getOrDefault((long) ID_ROW, NONE),
-                predecessor == null ? OptionalLong.empty() : OptionalLong.of(predecessor));
+                predecessor == null ? OptionalLong.empty() : OptionalLong.of(predecessor),
+                rows.getOrDefault((long) DECIDED_AT_ROW, 0L));
     }
 
     /**
@@ -65,11 +68,12 @@ public record DatabaseIdentity(long id, OptionalLong predecessor) {
      * <p>This database gets a new id only if it has none, or if its id equals {@code knownId}.
      * Otherwise it keeps its id, which some nodes may already be using.
      */
-    public void succeed(WriteBatch batch, long knownId) {
+    public void succeed(WriteBatch batch, long knownId, long servedRevision) {
         String set = "INSERT INTO " + ROW + batch.dialect().replacing(List.of("revision"));
         long next = id == NONE || id == knownId ? randomId() : id;
         batch.add(set, ID_ROW, next);
         batch.add(set, PREDECESSOR_ROW, knownId);
+        batch.add(set, DECIDED_AT_ROW, servedRevision);
     }
 
     private static long randomId() {

@@ -109,7 +109,8 @@ public final class ChangeApplier {
         this.changes = changes;
         this.guard = guard;
         this.logins = logins;
-        this.lostChanges = new LostChangesReport(runtime, dependencies.findings());
+        this.lostChanges =
+                new LostChangesReport(runtime, dependencies.findings(), dependencies.copy().node());
     }
 
     /**
@@ -346,14 +347,19 @@ public final class ChangeApplier {
         if (lost.isPresent()) {
             beforeGoingBack.check(session);
         }
+        boolean isOther = !guard.isKnown(identity.id());
         int dropped = guard.admit(served, state, identity, lost.isPresent());
         lost.ifPresent(one -> lostChanges.report(one, guard.foldersOfLoss(one.first())));
-        if (isDecided && dropped > 0) {
-            long revision = served.counters().revision();
+        long revision = served.counters().revision();
+        // The versions of an older copy are outdated, so importing them would undo later changes.
+        if (isDecided && dropped > 0 && revision >= identity.decidedAt()) {
             lostChanges.reportDropped(revision, dropped, guard.foldersOfLoss(revision));
         }
+        if (isOther) {
+            guard.forgetFolders();
+        }
         // A node that has missed commands cannot tell their effects from changes by SQL.
-        boolean hasMissedNothing = end.revision() <= served.counters().revision() + 1;
+        boolean hasMissedNothing = end.revision() <= revision + 1;
         if ((isLoaded() || copy.isPresent())
                 && (hasMissedNothing || isDecided || lost.isPresent())) {
             ObservedChanges.between(

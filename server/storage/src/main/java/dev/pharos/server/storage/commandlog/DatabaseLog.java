@@ -92,6 +92,7 @@ public final class DatabaseLog implements DatabaseStore {
                         choice(),
                         dependencies.cluster(),
                         applier::served,
+                        dependencies.replica()::decryption,
                         guard,
                         this,
                         new SafeguardTable(writable, worker.status()::refusal));

@@ -11,7 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reports changes that a database has lost. Thread-safe. */
-record LostChangesReport(NodeRuntime runtime, Findings findings) {
+record LostChangesReport(NodeRuntime runtime, Findings findings, Phrase node) {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
 
     private static final Duration SHOWN = Duration.ofDays(1);
@@ -25,7 +25,14 @@ record LostChangesReport(NodeRuntime runtime, Findings findings) {
                     lost.revisions(),
                     String.join(", ", lost.targets()));
         }
-        show(FindingKind.CHANGES_LOST.at(lost.revisions()).with("folders", names(folders)));
+        Findings.Finding finding =
+                folders.isEmpty()
+                        ? FindingKind.REMOVALS_LOST.at(lost.revisions())
+                        : FindingKind.CHANGES_LOST
+                                .at(lost.revisions())
+                                .with("node", node)
+                                .with("folders", names(folders));
+        findings.reportFor(SHOWN, finding, runtime);
     }
 
     /**
@@ -33,21 +40,16 @@ record LostChangesReport(NodeRuntime runtime, Findings findings) {
      * operator accepts a data loss in the database.
      */
     void reportDropped(long revision, int configs, List<Path> folders) {
-        show(
+        Findings.Finding finding =
                 FindingKind.VERSIONS_DROPPED
                         .at(new Phrase("revision {revision}").with("revision", revision))
                         .with("count", configs)
-                        .with("folders", names(folders)));
-    }
-
-    /** Names only the folders of this loss, because an older folder would undo later changes. */
-    private static Phrase names(List<Path> folders) {
-        return folders.isEmpty()
-                ? new Phrase("none")
-                : Phrase.list(folders.stream().map(Path::toString).toList());
-    }
-
-    private void show(Findings.Finding finding) {
+                        .with("node", node)
+                        .with("folders", names(folders));
         findings.reportFor(SHOWN, finding, runtime);
+    }
+
+    private static Phrase names(List<Path> folders) {
+        return Phrase.list(folders.stream().map(Path::toString).toList());
     }
 }

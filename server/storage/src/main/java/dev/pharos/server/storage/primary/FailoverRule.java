@@ -49,7 +49,7 @@ record FailoverRule(int addresses, List<ServerState> servers, long databaseId, P
 
     /** Returns the verdict about the best writable server, or empty if no server is writable. */
     Optional<Verdict> decide() {
-        // The copy on a former primary must not hide a primary that has loaded an older dump.
+        // Ignores a former primary, whose copy would exclude a primary that has loaded a dump.
         boolean isFound =
                 servers.stream()
                         .anyMatch(one -> hasOwnDatabase(one) && !one.wasReplacedBy(primary));
@@ -133,7 +133,7 @@ record FailoverRule(int addresses, List<ServerState> servers, long databaseId, P
                 .findFirst();
     }
 
-    /** Gathers the nodes on one member of a group, because writes on different members conflict. */
+    /** Returns whether more nodes use another member. Writes on different members conflict. */
     boolean hasBetterMember(ServerState own, PeerAnswers peers) {
         long ownWriters = 1 + peers.writersOf(own.process());
         for (ServerState one : servers) {

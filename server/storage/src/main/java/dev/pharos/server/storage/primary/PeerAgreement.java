@@ -33,9 +33,9 @@ final class PeerAgreement {
 
     static final Phrase UNCONFIRMED =
             new Phrase(
-                    "it may no longer be the primary, because another listed server and the"
-                            + " majority of the nodes do not answer. Start that server or those"
-                            + " nodes. If the server is lost, remove its URL from the settings");
+                    "it may no longer be the primary, because the majority of the nodes and another"
+                            + " listed server do not answer. Start that server. If it is lost,"
+                            + " remove its URL from the settings, and lower db.num");
 
     private static final Fault CUT_OFF =
             new Fault.Unavailable(

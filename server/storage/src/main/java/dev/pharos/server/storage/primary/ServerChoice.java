@@ -48,7 +48,7 @@ public final class ServerChoice {
     /** The primary and the address to which this node wrote last. */
     private Primary used;
 
-    private int usedAddress = -1;
+    private volatile int usedAddress = -1;
 
     /** An accepted server. With an objection, the node may read from it, but not write to it. */
     private record Choice(
@@ -261,6 +261,7 @@ public final class ServerChoice {
     public void askPeers() {
         PeerAnswers answers = agreement.ask(OptionalLong.empty());
         if (chosen.filter(one -> one.rule().hasBetterMember(one.server(), answers)).isPresent()) {
+            usedAddress = -1; // This move is no failover.
             agreement.revoke();
         }
     }

@@ -172,11 +172,18 @@ public final class ReloadGuard {
      * oldest first. A dump is loaded table by table, so the node can notice one loss several times.
      */
     public List<Path> foldersOfLoss(long first) {
-        // The database will use the later revisions again, for changes that these folders lack.
+        // Lowers the stored revisions, because the database will reuse the numbers after "first".
         folders.replaceAll((_, served) -> Math.min(served, first));
         return folders.keySet().stream()
                 .filter(folder -> folders.getOrDefault(folder, 0L) == first)
                 .toList();
+    }
+
+    /**
+     * Call this when the database gets another id, because its revisions are then other changes.
+     */
+    public void forgetFolders() {
+        folders.clear();
     }
 
     private void setAside(List<ConfigView> views, long revision) throws ReloadRefusedException {

@@ -14,6 +14,7 @@ import dev.pharos.core.config.HistoryRow.VersionKey;
 import dev.pharos.core.config.NamespaceDefinition;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.server.spi.store.Decryption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,7 +33,11 @@ import java.util.stream.Collectors;
  * @param isExact whether the tables must become an exact copy of the wanted state. If true, the
  *     commands also remove extra data, and overwrite later versions.
  */
-record StateDifference(ConfigState.Snapshot present, ConfigState.Snapshot wanted, boolean isExact) {
+record StateDifference(
+        ConfigState.Snapshot present,
+        ConfigState.Snapshot wanted,
+        boolean isExact,
+        Decryption decryption) {
     /**
      * The author that is recorded when a restore removes a configuration that is not in the backup.
      */
@@ -111,8 +116,7 @@ record StateDifference(ConfigState.Snapshot present, ConfigState.Snapshot wanted
         if (isExact || !hasLastChange()) {
             return (_, _) -> false;
         }
-        Set<Map.Entry<ConfigKey, String>> known = knownContents();
-        return (key, content) -> !known.contains(Map.entry(key, content.md5()));
+        return knownContents().negate();
     }
 
     /**
@@ -125,22 +129,27 @@ record StateDifference(ConfigState.Snapshot present, ConfigState.Snapshot wanted
             return (_, _) -> Optional.of(RESTORE);
         }
         Map<VersionKey, Author> lost = new HashMap<>();
-        long lastCommon = commonRows().stream().mapToLong(HistoryRow::number).max().orElse(0);
+        // Without a common row, nothing shows that the tables are an earlier state.
+        long lastCommon =
+                commonRows().stream().mapToLong(HistoryRow::number).max().orElse(Long.MAX_VALUE);
         for (HistoryRow row : wanted.history()) {
             if (row.number() > lastCommon && row.operation() == HistoryRow.Operation.DELETE) {
                 lost.put(row.release(), row.changed().author());
             }
         }
-        Set<Map.Entry<ConfigKey, String>> known = knownContents();
+        BiPredicate<ConfigKey, ConfigContent> known = knownContents();
         return (version, content) ->
                 Optional.ofNullable(lost.get(version))
-                        .filter(_ -> known.contains(Map.entry(version.key(), content.md5())));
+                        .filter(_ -> known.test(version.key(), content));
     }
 
-    private Set<Map.Entry<ConfigKey, String>> knownContents() {
+    /** Selects the contents that the wanted history has, in plain text or under any key. */
+    private BiPredicate<ConfigKey, ConfigContent> knownContents() {
         Set<Map.Entry<ConfigKey, String>> known = new HashSet<>();
         wanted.history().forEach(row -> known.add(Map.entry(row.key(), row.md5())));
-        return known;
+        return (key, content) ->
+                decryption.storedMd5s(key, content).stream()
+                        .anyMatch(md5 -> known.contains(Map.entry(key, md5)));
     }
 
     /** Returns whether the tables have the newest history row of the wanted state. */

@@ -7,6 +7,7 @@ import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.store.ClusterStore;
+import dev.pharos.server.spi.store.Decryption;
 import dev.pharos.server.spi.store.SafeguardStore;
 import dev.pharos.server.storage.DatabaseRecovery;
 import dev.pharos.server.storage.DatabaseStore;
@@ -41,6 +42,7 @@ public record TableRecovery(
         ServerChoice choice,
         ClusterStore cluster,
         Supplier<ConfigState.Snapshot> served,
+        Supplier<Decryption> decryption,
         ReloadGuard guard,
         DatabaseStore log,
         SafeguardStore safeguards)
@@ -70,9 +72,9 @@ public record TableRecovery(
     }
 
     private int writeServed(TableRewriter rewriter) throws SQLException {
-        StateDifference difference = rewriter.compare(served.get(), false);
+        StateDifference difference = rewriter.compare(served.get(), false, decryption.get());
         int count = rewriter.write(difference, _ -> Optional.empty());
-        // The new history rows can look like the lost rows, so a reload could not find the gap.
+        // Records the gap here. A reload would miss it, because new rows can look like lost rows.
         if (!difference.wanted().history().isEmpty() && !difference.hasLastChange()) {
             rewriter.recordGap(difference.commonRows());
         }
@@ -91,12 +93,13 @@ public record TableRecovery(
                     new Phrase(
                             "this node is in sync with the database, so there is nothing to"
                                     + " decide");
-            Phrase wait =
+            Phrase tooEarly =
                     new Phrase(
-                            "the nodes still wait for the database. If they need a decision, `pharos doctor` will name the command");
+                            "nothing was written, because no decision is needed yet. "
+                                    + "`pharos doctor` tells you when to run this command");
             Phrase reason =
                     log.refusal()
-                            .map(fault -> Phrase.clauses(List.of(fault.phrase(), wait)))
+                            .map(fault -> Phrase.clauses(List.of(fault.phrase(), tooEarly)))
                             .orElse(inSync);
             throw FaultException.failedPrecondition(
                     new Phrase("database"), new Phrase("recovery"), reason);
@@ -116,7 +119,8 @@ public record TableRecovery(
                 return 0;
             }
             int count = rewrite.write(rewriter);
-            rewriter.commit(guard.knownId(), decision.primary());
+            rewriter.commit(
+                    guard.knownId(), served.get().counters().revision(), decision.primary());
             awaitFollowed();
             return count;
         } catch (SQLException e) {
@@ -142,7 +146,7 @@ public record TableRecovery(
             Session session = decision.session();
             ChangeLog.rememberTakeOver(session);
             TableRewriter rewriter = new TableRewriter(session);
-            StateDifference difference = rewriter.compare(backup, true);
+            StateDifference difference = rewriter.compare(backup, true, decryption.get());
             boolean isEmpty =
                     difference.present().views().isEmpty()
                             && difference.present().namespaces().isEmpty();
@@ -169,7 +173,7 @@ public record TableRecovery(
             }
             int count = rewriter.write(difference, bodies);
             rewriter.recordGap(known);
-            rewriter.commit(DatabaseIdentity.read(session).id(), decision.primary());
+            rewriter.commit(DatabaseIdentity.read(session).id(), 0, decision.primary());
             LOG.warn(
                     "the backup was restored into the database; the versions that it overwrote are"
                             + " in the configuration history: changes={}",

@@ -8,6 +8,7 @@ import dev.pharos.core.config.HistoryGap;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.server.spi.store.Decryption;
 import dev.pharos.server.storage.Primary;
 import dev.pharos.server.storage.changelog.ChangeLog;
 import dev.pharos.server.storage.changelog.DatabaseIdentity;
@@ -49,11 +50,12 @@ final class TableRewriter {
      *
      * @param isExact whether the tables must become an exact copy, see {@link StateDifference}
      */
-    StateDifference compare(ConfigState.Snapshot wanted, boolean isExact) throws SQLException {
+    StateDifference compare(ConfigState.Snapshot wanted, boolean isExact, Decryption decryption)
+            throws SQLException {
         try {
             ConfigState.Snapshot present =
                     tables.load(session, head.revision(), new ContentPool(wanted)::add);
-            return new StateDifference(present, wanted, isExact);
+            return new StateDifference(present, wanted, isExact, decryption);
         } catch (ContentPool.FullException e) {
             throw new SQLException(e.getMessage(), e);
         }
@@ -138,11 +140,12 @@ final class TableRewriter {
      *
      * @param knownId the id of the database that the nodes have used so far. The rewritten database
      *     is marked as its replacement, so that the nodes accept it even if data is missing.
+     * @param servedRevision the revision of this node's copy, or 0 if the decision ignores it
      */
-    void commit(long knownId, Optional<Primary> primary) throws SQLException {
+    void commit(long knownId, long servedRevision, Optional<Primary> primary) throws SQLException {
         WriteBatch batch = new WriteBatch(session.dialect());
         primary.ifPresent(one -> PrimaryRows.write(batch, one));
-        DatabaseIdentity.read(session).succeed(batch, knownId);
+        DatabaseIdentity.read(session).succeed(batch, knownId, servedRevision);
         ChangeLog.advance(batch, head.revision() + 1);
         batch.commit(session);
     }

@@ -15,7 +15,7 @@ final class LostChangesReportTest {
     void isShownForADay() {
         ManualRuntime runtime = new ManualRuntime();
         Findings findings = new FindingRegistry();
-        new LostChangesReport(runtime, findings)
+        new LostChangesReport(runtime, findings, new Phrase("this node"))
                 .report(new AppliedChanges.Lost(2, 3, List.of("public/g/a")), List.of());
         runtime.pass(Duration.ofHours(23));
         assertThat(findings.now())
