@@ -69,9 +69,6 @@ enum FaultKind {
         return switch (this) {
             case CLOCK_JUMP,
                     CLOCK_LEAP,
-                    GROUP_PRIMARY_RESTARTS,
-                    GROUP_PRIMARY_HANGS,
-                    GROUP_MAJORITY_HANGS,
                     MISSING_NODE_LIST,
                     PROVIDERS_DIE,
                     KILL_DATABASE,
@@ -83,6 +80,9 @@ enum FaultKind {
                     Reach.NONE;
             case KILL_LEADER,
                     SKEWED_CLOCKS,
+                    GROUP_PRIMARY_RESTARTS,
+                    GROUP_PRIMARY_HANGS,
+                    GROUP_MAJORITY_HANGS,
                     GROUP_PRIMARY_AND_NODE_RESTART,
                     KILL_FOLLOWER,
                     KILL_TWO,
