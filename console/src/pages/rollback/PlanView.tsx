@@ -61,6 +61,7 @@ function Warnings({ plan }: { plan: RollbackPlan }) {
   const names = (steps: RollbackStep[]) => ({ names: steps.map(placeOf).join(', ') });
   const [kept, ended] = [withGray.filter((one) => one.after), withGray.filter((one) => !one.after)];
   const unparsed = plan.changes.filter((one) => one.problem);
+  const doubts = plan.unknown.map((one) => `${placeOf(one)}: ${t.field(one, 'reason')}`);
   const texts = [
     ...plan.warnings.map((one) => t.field(one, 'text')),
     kept.length > 0 && t('These gray releases go on, so their clients do not go back: {names}', names(kept)),
@@ -82,12 +83,12 @@ function Warnings({ plan }: { plan: RollbackPlan }) {
           showIcon
           className="gap-below compact"
           title={t('{count} {count:configuration|configurations} cannot be restored completely', {
-            count: plan.unknown.length,
+            count: new Set(plan.unknown.map(placeOf)).size,
           })}
           description={
             <ul className="effects" tabIndex={0} aria-label={t('Configurations')}>
-              {plan.unknown.map((one) => (
-                <li key={placeOf(one)}>{plain(`${placeOf(one)}: ${t.field(one, 'reason')}`)}</li>
+              {doubts.map((text) => (
+                <li key={text}>{plain(text)}</li>
               ))}
             </ul>
           }

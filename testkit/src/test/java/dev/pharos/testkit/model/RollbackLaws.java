@@ -61,6 +61,7 @@ final class RollbackLaws {
                     knowsNothingBetweenABackupAndItsRestore(api, node, store);
                     if (database.isPresent()) {
                         undoesChangesBySql(api, node, store, database.get());
+                        namesGrayReleasesThatSqlHasDamaged(api, store, database.get());
                         knowsTheGapOfALossInTheDatabase(api, node, store, database.get());
                         findsVersionsBehindABusyHistory(api, node, store, database.get());
                     }
@@ -221,6 +222,31 @@ final class RollbackLaws {
                 .containsExactly(PastState.Cause.SAME_SECOND);
         assertThat(RollbackSteps.plan(api, "seconds", second.plusMillis(999), List.of()).unknown())
                 .isEmpty();
+    }
+
+    private static void namesGrayReleasesThatSqlHasDamaged(
+            Api api, Store store, Database database) {
+        for (String dataId : List.of("damaged", "deleted", "intact")) {
+            publish(api, "canary", dataId, "good");
+            api.request("POST", "/v3/admin/cs/config")
+                    .of(new ConfigName("canary", dataId))
+                    .with("content", "gray")
+                    .header("betaIps", "127.0.0.8")
+                    .send()
+                    .expect(true);
+        }
+        Instant time = RollbackSteps.nextTime(store);
+        for (String table : database.tables()) {
+            if (List.of("config_info_gray", "config_info_beta").contains(table)) {
+                database.run(
+                        "UPDATE " + table + " SET content = 'by sql' WHERE data_id = 'damaged'");
+                database.run("DELETE FROM " + table + " WHERE data_id = 'deleted'");
+            }
+        }
+
+        assertThat(RollbackSteps.plan(api, "canary", time, List.of()).unknown())
+                .map(one -> one.name().dataId())
+                .containsExactly("damaged", store.hasWholeHistory() ? "deleted" : "intact");
     }
 
     /** A node loads only the newest 50,000 rows. */

@@ -40,12 +40,11 @@ final class RollbackSteps {
     private final Set<Instant> mayBeLost = new HashSet<>();
 
     /**
-     * The main versions at a time.
+     * The versions at a time.
      *
      * @param unrecorded the configurations that were later changed without a history entry
      */
-    private record Mark(
-            Instant time, Map<ConfigName, Version> formal, Set<ConfigName> unrecorded) {}
+    private record Mark(Instant time, Model model, Set<ConfigName> unrecorded) {}
 
     RollbackSteps(Api api, Store store, Choices choose) {
         this.api = api;
@@ -67,7 +66,7 @@ final class RollbackSteps {
     }
 
     String mark(Model model) {
-        marks.add(new Mark(nextTime(store), Map.copyOf(model.formal), new HashSet<>()));
+        marks.add(new Mark(nextTime(store), model.copy(), new HashSet<>()));
         if (model.history.isEmpty()) {
             mayBeLost.add(marks.getLast().time());
         }
@@ -106,6 +105,14 @@ final class RollbackSteps {
         return Stream.concat(Choices.KEYS.stream(), Stream.of(Choices.SECRET)).toList();
     }
 
+    private static boolean keepsNewGray(Mark mark, Model model, ConfigName key) {
+        boolean isRemoved = mark.model().formal(key).isEmpty() && model.formal(key).isPresent();
+        Map<String, Version> former = mark.model().grays(key);
+        return !isRemoved
+                && model.grays(key).entrySet().stream()
+                        .anyMatch(gray -> !gray.getValue().isSameAs(former.get(gray.getKey())));
+    }
+
     /** Compares the plan with the record of a random time, and publishes the plan. */
     String rollBack(Model model) {
         Mark mark = choose.of(marks);
@@ -125,6 +132,7 @@ final class RollbackSteps {
                 plan(api, namespace, mark.time(), keys.stream().map(ConfigName::dataId).toList());
         List<ConfigName> unknown =
                 plan.unknown().stream()
+                        .filter(one -> one.cause() != PastState.Cause.GRAY)
                         .filter(
                                 one ->
                                         store.hasWholeHistory()
@@ -156,6 +164,10 @@ final class RollbackSteps {
                 .as("plan for %s", mark)
                 .containsExactlyElementsOf(
                         changes.stream().map(one -> one.key().dataId()).toList());
+        assertThat(plan.unknown())
+                .map(one -> new ConfigName(namespace, one.name().dataId()))
+                .as("gray releases in the plan for %s", mark)
+                .containsAll(keys.stream().filter(key -> keepsNewGray(mark, model, key)).toList());
         if (!changes.isEmpty()) {
             publish(api, plan);
             model.requests.add(new Model.ChangeRequest(1, 0, changes));
@@ -166,7 +178,7 @@ final class RollbackSteps {
 
     /** Old tables have only the content and the app of a former version. */
     private Optional<Version> restored(Mark mark, ConfigName key, Optional<Version> now) {
-        Optional<Version> former = Optional.ofNullable(mark.formal().get(key));
+        Optional<Version> former = mark.model().formal(key);
         Version kept =
                 now.orElse(
                         new Version(

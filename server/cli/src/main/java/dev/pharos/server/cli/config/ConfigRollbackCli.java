@@ -322,7 +322,7 @@ final class ConfigRollbackCli implements Callable<Integer> {
             Phrase doubt =
                     switch (one.cause()) {
                         case REFUSED -> new Phrase("pharos: cannot restore {name}: {reason}");
-                        case OLD_TABLES ->
+                        case OLD_TABLES, GRAY ->
                                 isChanged(plan, one)
                                         ? new Phrase(
                                                 "pharos: {name} is restored only in part: {reason}")

@@ -173,9 +173,26 @@ final class ConfigRollbackCliTest {
         Instant time = mark();
         at.publish("gray", "g", "cipher-a", "2", "encryptedDataKey", "two");
         at.publish("gray", "g", "cipher-a", "3", "tag", "blue");
-        assertThat(back("gray", time, " --apply").exits(0).err())
-                .contains("has a gray release for the tag blue");
+        assertThat(back("gray", time, " --apply").exits(1).err())
+                .contains("tag_blue began after that time", "has a gray release for the tag blue");
         assertThat(at.stored("gray", "g", "cipher-a").text("encryptedDataKey")).contains("one");
+    }
+
+    @Test
+    void isIncompleteUntilAChangedGrayReleaseIsRestoredOrStopped() throws IOException {
+        at.publish("canary", "g", "a", "main");
+        at.publish("canary", "g", "a", "good", "tag", "blue");
+        Instant time = mark();
+        back("canary", time, " --apply").exits(0);
+
+        at.publish("canary", "g", "a", "bad", "tag", "blue");
+        assertThat(back("canary", time, " --apply").exits(1).err())
+                .contains("tag_blue has changed since that time");
+        at.publish("canary", "g", "a", "good", "tag", "blue");
+        back("canary", time, " --apply").exits(0);
+
+        at.as("admin", "config gray a --group g --namespace canary --tag blue --stop").exits(0);
+        back("canary", time, " --apply").exits(0);
     }
 
     @Test

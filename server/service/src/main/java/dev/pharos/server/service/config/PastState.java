@@ -29,6 +29,7 @@ public sealed interface PastState {
         OLD_TABLES,
         SAME_SECOND,
         CLOCK,
+        GRAY,
         UNREADABLE,
         REFUSED
     }

@@ -1,5 +1,6 @@
 package dev.pharos.server.service.config;
 
+import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.config.Configuration;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.ConfigKey;
@@ -41,6 +42,7 @@ public record PastStates(
      * @param owner the skill, prompt, MCP server or agent that the configuration is a part of
      * @param doubt the reason why an earlier change may belong to the rollback too
      * @param undoesEarlierTime whether a clock has dated the first undone change before that time
+     * @param grayRows the changes of its gray releases since that time, oldest first
      */
     public record Past(
             ConfigKey key,
@@ -48,7 +50,8 @@ public record PastStates(
             List<String> users,
             Optional<InternalConfig> owner,
             Optional<PastState.Unknown> doubt,
-            boolean undoesEarlierTime) {}
+            boolean undoesEarlierTime,
+            List<HistoryRow> grayRows) {}
 
     /**
      * The configurations that exist or have a history, sorted by key.
@@ -72,6 +75,14 @@ public record PastStates(
                 timelines.put(config.key(), new Timeline(cut, Optional.of(config)));
             }
         }
+        stored.withGrays().stream()
+                .map(ConfigView::key)
+                .filter(
+                        key ->
+                                only.isEmpty()
+                                        ? key.namespace().equals(namespace)
+                                        : only.contains(key))
+                .forEach(key -> timelines.putIfAbsent(key, new Timeline(cut, Optional.empty())));
         Consumer<HistoryRow> add =
                 row ->
                         timelines
@@ -95,7 +106,8 @@ public record PastStates(
                                         one.users(),
                                         one.owner(),
                                         one.doubt(stored.lateRows()),
-                                        one.undoesEarlierTime())));
+                                        one.undoesEarlierTime(),
+                                        one.grayRows())));
         return new Found(configs, reach.gap());
     }
 }

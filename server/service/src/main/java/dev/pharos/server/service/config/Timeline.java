@@ -10,6 +10,7 @@ import dev.pharos.server.service.config.PastState.Unknown;
 import dev.pharos.server.service.layout.InternalConfig;
 import dev.pharos.server.state.HistoryCut;
 import dev.pharos.server.state.LateRows;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -30,6 +31,7 @@ final class Timeline {
     private final HistoryCut cut;
     private final Optional<Configuration> current;
     private final SortedSet<String> users = new TreeSet<>();
+    private final List<HistoryRow> grayRows = new ArrayList<>();
     private Optional<HistoryRow> lastBefore = Optional.empty();
     private Optional<HistoryRow> firstSince = Optional.empty();
 
@@ -53,6 +55,9 @@ final class Timeline {
         boolean isBefore = cut.isAfter(row);
         reachesBack |= isBefore;
         if (row.gray().isPresent()) {
+            if (!isBefore) {
+                grayRows.add(row);
+            }
             return;
         }
         if (isBefore) {
@@ -69,6 +74,11 @@ final class Timeline {
     /** Returns the users who have changed the main version after the cut. */
     List<String> users() {
         return List.copyOf(users);
+    }
+
+    /** Returns the rows of gray releases after the cut, oldest first. */
+    List<HistoryRow> grayRows() {
+        return List.copyOf(grayRows);
     }
 
     /** Returns the skill, prompt, MCP server or agent that the configuration is a part of. */

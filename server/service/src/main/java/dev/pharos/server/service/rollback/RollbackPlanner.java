@@ -178,9 +178,11 @@ public record RollbackPlanner(PastStates states, ChangePlanner planner, Approved
                                                         : Stream.empty())
                                 .toList());
         units.forEach(unit -> plan(caller, unit, former, draft));
+        var grays = new ChangedGrays(states.history().stateMachine(), selection.user());
         for (Past one : readable) {
             if (selection.hasName(one.key()) && !(one.state() instanceof Unknown)) {
                 one.doubt().ifPresent(why -> draft.doubts.add(new Doubt(one.key(), why)));
+                grays.of(one).forEach(why -> draft.doubts.add(new Doubt(one.key(), why)));
             }
         }
         draft.warnAboutClocks();

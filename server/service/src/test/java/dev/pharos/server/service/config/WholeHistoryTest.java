@@ -187,6 +187,11 @@ final class WholeHistoryTest {
         }
 
         @Override
+        public boolean recordsGrays() {
+            return true;
+        }
+
+        @Override
         public List<Span> spans() {
             return List.of();
         }

@@ -39,6 +39,9 @@ public interface HistoryArchive {
      */
     boolean isAmbiguous(long millis);
 
+    /** Returns false for tables from before Nacos 2.5, which have no rows for gray releases. */
+    boolean recordsGrays();
+
     /**
      * Some rows that were written at about the same time.
      *

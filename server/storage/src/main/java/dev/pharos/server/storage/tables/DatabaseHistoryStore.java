@@ -131,6 +131,11 @@ public final class DatabaseHistoryStore implements DatabaseHistory, HistoryArchi
     }
 
     @Override
+    public boolean recordsGrays() {
+        return read(session -> table(session).recordsGrays());
+    }
+
+    @Override
     public List<Span> spans() {
         return read(session -> table(session).spans(session));
     }

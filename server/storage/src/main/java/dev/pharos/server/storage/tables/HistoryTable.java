@@ -329,7 +329,11 @@ public record HistoryTable(TableColumns columns) {
     }
 
     boolean hasPlaceFor(HistoryRow row) {
-        return row.gray().isEmpty() || columns.has(NAME, "gray_name");
+        return row.gray().isEmpty() || recordsGrays();
+    }
+
+    boolean recordsGrays() {
+        return columns.has(NAME, "gray_name");
     }
 
     private Row values(HistoryRow.RowWithBody change, String tenant, long id) {

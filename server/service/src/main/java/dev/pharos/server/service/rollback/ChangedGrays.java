@@ -1,0 +1,98 @@
+package dev.pharos.server.service.rollback;
+
+import dev.pharos.core.config.ConfigView;
+import dev.pharos.core.config.GrayRelease;
+import dev.pharos.core.config.HistoryRow;
+import dev.pharos.core.config.HistoryRow.Operation;
+import dev.pharos.core.model.BuiltInUsers;
+import dev.pharos.core.model.Phrase;
+import dev.pharos.server.service.config.PastState;
+import dev.pharos.server.service.config.PastState.Cause;
+import dev.pharos.server.service.config.PastState.Unknown;
+import dev.pharos.server.service.config.PastStates.Past;
+import dev.pharos.server.spi.store.HistoryArchive;
+import dev.pharos.server.state.ConfigStateMachine;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Finds the gray releases that make a rollback incomplete. A rollback changes no gray release, so
+ * their clients do not get the former content.
+ *
+ * @param user counts only the gray releases that this user has changed
+ */
+record ChangedGrays(ConfigStateMachine stored, Optional<String> user) {
+    private static final Phrase BEGUN =
+            new Phrase(
+                    "its gray release {gray} began after that time, and goes on. To go back"
+                            + " completely, stop the gray release");
+    private static final Phrase CHANGED =
+            new Phrase(
+                    "its gray release {gray} has changed since that time, and goes on. Stop the"
+                            + " gray release, or publish it again as in history entry {entry}");
+    private static final Phrase LOST =
+            new Phrase(
+                    "its gray release {gray} has disappeared from the database since that time."
+                            + " History entry {entry} has the content");
+    private static final Phrase UNRECORDED =
+            new Phrase(
+                    "tables older than Nacos 2.5 have no history for gray releases, so check the"
+                            + " content of its gray release {gray} yourself");
+
+    /** Returns one reason for each such gray release of a configuration. */
+    List<Unknown> of(Past past) {
+        Optional<ConfigView> view = stored.view(past.key());
+        if (past.state() instanceof PastState.Absent
+                && view.flatMap(ConfigView::formal).isPresent()) {
+            return List.of(); // The removal ends the gray releases.
+        }
+        return Stream.concat(
+                        view.stream()
+                                .flatMap(one -> one.grays().stream())
+                                .map(gray -> gray.rule().name()),
+                        past.grayRows().stream().map(HistoryRow::grayName))
+                .distinct()
+                .flatMap(name -> examine(past, name, view.flatMap(one -> one.gray(name))).stream())
+                .toList();
+    }
+
+    private Optional<Unknown> examine(Past past, String name, Optional<GrayRelease> running) {
+        List<HistoryRow> rows =
+                past.grayRows().stream().filter(row -> row.grayName().equals(name)).toList();
+        if (rows.isEmpty()) {
+            return stored.historyArchive().map(HistoryArchive::recordsGrays).orElse(true)
+                    ? Optional.empty()
+                    : Optional.of(new Unknown(Cause.OLD_TABLES, UNRECORDED.with("gray", name)));
+        }
+        if (user.isPresent()
+                && rows.stream().map(ChangedGrays::user).noneMatch(user.get()::equals)) {
+            return Optional.empty();
+        }
+        return difference(rows.getFirst(), rows.getLast(), running)
+                .map(reason -> new Unknown(Cause.GRAY, reason));
+    }
+
+    /** The first row after the cut holds the former version, unless it records the beginning. */
+    private static Optional<Phrase> difference(
+            HistoryRow first, HistoryRow last, Optional<GrayRelease> running) {
+        String name = first.grayName();
+        if (first.operation() == Operation.INSERT) {
+            return running.map(_ -> BEGUN.with("gray", name));
+        }
+        if (running.isEmpty()) {
+            // A user who has stopped or promoted a gray release does not want it back.
+            return Optional.of(LOST.with("gray", name).with("entry", first.number()))
+                    .filter(_ -> user(last).equals(BuiltInUsers.DATABASE));
+        }
+        boolean isSame =
+                first.md5().equals(running.get().content().md5())
+                        && first.gray().equals(Optional.of(running.get().rule()));
+        return Optional.of(CHANGED.with("gray", name).with("entry", first.number()))
+                .filter(_ -> !isSame);
+    }
+
+    private static String user(HistoryRow row) {
+        return row.changed().author().user();
+    }
+}
