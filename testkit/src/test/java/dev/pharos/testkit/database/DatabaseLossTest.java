@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -112,8 +113,9 @@ final class DatabaseLossTest {
         second.curl().publishUntilAccepted("g", "a", "newer");
         awaitContent(first, "a", "newer");
 
-        importAsPrinted(FindingKind.CHANGES_LOST).run("user list");
+        importAsPrinted(FindingKind.CHANGES_LOST, 1).run("user list");
         awaitContent(second, "b", "new");
+        assertThat(second.curl().tryRead("g", "a").body()).isEqualTo("newer");
     }
 
     @Test
@@ -130,7 +132,7 @@ final class DatabaseLossTest {
         await().until(() -> health(first), seen -> seen.contains("changes-lost"));
         first.curl().publishUntilAccepted("g", "later", "1");
         assertThat(SetAside.contents(first)).contains(entry("g/a", "outdated"));
-        importAsPrinted(FindingKind.CHANGES_LOST);
+        importAsPrinted(FindingKind.CHANGES_LOST, 0);
 
         awaitContent(second, "b", "lost");
         assertThat(second.curl().tryRead("g", "a").body()).isEqualTo("good");
@@ -278,7 +280,7 @@ final class DatabaseLossTest {
                 .containsExactly(entry("g/a", "only copy"), entry("g/b", "goes on"));
         assertThat(SetAside.grays(first)).contains("gray");
 
-        importAsPrinted(FindingKind.VERSIONS_DROPPED);
+        importAsPrinted(FindingKind.VERSIONS_DROPPED, 0);
         awaitContent(second, "a", "only copy");
     }
 
@@ -351,17 +353,27 @@ final class DatabaseLossTest {
     }
 
     /** Imports the files that the first node has set aside. The finding itself stays for a day. */
-    private PrintedRemedy importAsPrinted(FindingKind finding) {
+    private PrintedRemedy importAsPrinted(FindingKind finding, int status) {
         PrintedRemedy remedy = PrintedRemedy.await(finding, first);
         String printed = health(first);
         try (Stream<Path> files = Files.walk(first.folder().resolve("data/set-aside"))) {
             List<Path> named =
                     files.filter(file -> file.getFileName().toString().matches("public.*\\.zip"))
                             .filter(file -> printed.contains("/" + file.getParent().getFileName()))
-                            .sorted()
+                            .sorted(Comparator.reverseOrder())
                             .toList();
             assertThat(named).as(printed).isNotEmpty();
-            named.forEach(file -> remedy.run("config import", file.toString(), "public"));
+            assertThat(
+                            named.stream()
+                                    .map(
+                                            file ->
+                                                    remedy.attempt(
+                                                            "config import",
+                                                            file.toString(),
+                                                            "public"))
+                                    .mapToInt(Cli.Result::status)
+                                    .max())
+                    .hasValue(status);
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }

@@ -111,7 +111,16 @@ public record BackupEndpoints(
 
     private HttpResponse writeBack() {
         int changes = control().writeBack();
-        onWrittenBack.run();
+        try {
+            onWrittenBack.run();
+        } catch (FaultException e) {
+            throw FaultException.unavailable(
+                    new Phrase(
+                                    "the configurations were written back, but the history may"
+                                            + " contain secrets in clear text: {reason}")
+                            .with("reason", e.phrase()),
+                    new Phrase("run `pharos encryption start` when the cluster has a leader"));
+        }
         return Results.object(json -> json.number("changes", changes));
     }
 

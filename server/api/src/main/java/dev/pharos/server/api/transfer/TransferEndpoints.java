@@ -47,7 +47,7 @@ public record TransferEndpoints(ConfigTransfers transfers, Executor tasks) imple
     public static final Param<Optional<HttpCall.Upload>> ARCHIVE = Field.file("file").optional();
     private static final Param<ImportPolicy> POLICY =
             text("policy")
-                    .known("ABORT", "SKIP", "OVERWRITE")
+                    .known("ABORT", "SKIP", "OVERWRITE", "RECOVER")
                     .about("what to do if a configuration already exists")
                     .nonBlank()
                     .as(TransferEndpoints::policy)
@@ -238,7 +238,7 @@ public record TransferEndpoints(ConfigTransfers transfers, Executor tasks) imple
         try {
             return ImportPolicy.valueOf(name);
         } catch (IllegalArgumentException _) {
-            throw Field.invalid("policy", name, new Phrase("ABORT, SKIP or OVERWRITE"));
+            throw Field.invalid("policy", name, new Phrase("ABORT, SKIP, OVERWRITE or RECOVER"));
         }
     }
 

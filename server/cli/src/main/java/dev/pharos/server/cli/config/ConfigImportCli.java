@@ -12,6 +12,7 @@ import dev.pharos.server.cli.change.ApplyOptions;
 import dev.pharos.server.cli.change.StoredConfigs;
 import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.options.NodeCommand;
+import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.service.config.transfer.ImportStep.Action;
 import dev.pharos.server.service.review.ChangePlanner;
 import dev.pharos.server.spi.PhrasedException;
@@ -49,7 +50,7 @@ import picocli.CommandLine.Parameters;
         })
 final class ConfigImportCli implements Callable<Integer> {
     private static final int ZIP_BYTES_MAX = 100 << 20;
-    private static final List<String> POLICIES = List.of("abort", "skip", "overwrite");
+    private static final List<String> POLICIES = List.of("abort", "skip", "overwrite", "recover");
 
     @Mixin private NodeCommand command = new NodeCommand();
     @Mixin private ApplyOptions apply = new ApplyOptions();
@@ -67,8 +68,9 @@ final class ConfigImportCli implements Callable<Integer> {
             names = "--policy",
             paramLabel = "WORD",
             description =
-                    "What to do if a configuration already exists: abort (default), skip or"
-                            + " overwrite.")
+                    "What to do if a configuration already exists: abort (default), skip,"
+                            + " overwrite or recover. The policy recover overwrites, but keeps what"
+                            + " users have changed since the database last lost data.")
     private String policy = "abort";
 
     @Override
@@ -76,7 +78,7 @@ final class ConfigImportCli implements Callable<Integer> {
         apply.check();
         if (!POLICIES.contains(policy.toLowerCase(Locale.ROOT))) {
             throw new PhrasedException(
-                    new Phrase("--policy: {value} (expected: abort, skip or overwrite)")
+                    new Phrase("--policy: {value} (expected: abort, skip, overwrite or recover)")
                             .with("value", policy));
         }
         if (!Files.isRegularFile(file)) {
@@ -98,10 +100,9 @@ final class ConfigImportCli implements Callable<Integer> {
                 new TreeMap<>(Map.of("namespaceId", namespace.id(), "policy", policyName));
         ImportPreview preview =
                 ops.upload("/config/import/preview", query, zip).as(ImportPreview.class);
-        Consumer<JsonWriter> shown = json -> json.members(preview);
         show(preview, namespace);
         if (preview.count(Action.STOP) + preview.count(Action.REFUSE) > 0) {
-            command.result(shown);
+            command.result(json -> json.members(preview));
             throw new PhrasedException(
                     preview.count(Action.STOP) > 0
                             ? new Phrase(
@@ -111,6 +112,23 @@ final class ConfigImportCli implements Callable<Integer> {
                                     "nothing was imported: the node refuses some configurations in"
                                             + " the zip file (correct or remove them)"));
         }
+        int exit = store(preview, namespace, query, zip);
+        if (policyName.equals("RECOVER") && preview.count(Action.SKIP) > 0) {
+            command.note(
+                    new Phrase(
+                            "pharos: the skipped configurations keep their newer versions. Compare"
+                                    + " them with the lost versions in the zip file"));
+            return Math.max(exit, ExitCodes.NEGATIVE);
+        }
+        return exit;
+    }
+
+    /** Shows, proposes or publishes the changes of a preview, and returns the exit code. */
+    private int store(
+            ImportPreview preview, Namespace namespace, Map<String, String> query, byte[] zip)
+            throws IOException {
+        OpsClient ops = command.ops();
+        Consumer<JsonWriter> shown = json -> json.members(preview);
         boolean differs = preview.count(Action.CREATE) + preview.count(Action.OVERWRITE) > 0;
         if (!differs) {
             return apply.shown(false, command, shown);

@@ -1059,48 +1059,48 @@ public enum FindingKind {
     CHANGES_LOST(
             LOSS,
             OBSERVER,
-            "the database has reverted to an earlier state, so recent changes of configurations"
-                    + " and accounts are lost.\n"
-                    + "Either a lagging replica became the primary, or an older dump was restored",
-            "{node} has saved the lost versions in these folders, oldest "
-                    + "first: {folders}. Import each zip file in them with `pharos "
-                    + "config import FILE --namespace ID --policy overwrite --apply "
-                    + "--force`. The command also replaces changes that were made "
-                    + "after the loss, so run it without --apply first.\n"
-                    + "Each file name begins with the namespace ID. If a namespace "
-                    + "was lost, create it first. In a protected namespace, use "
-                    + "--request NOTE instead of --apply. The subfolder gray contains "
-                    + "gray releases, which you must publish again manually. Deleted "
-                    + "configurations, removed users and old passwords may be back, "
-                    + "so check the configurations and `pharos user list`. This "
-                    + "finding disappears after a day, or when the node restarts"),
+            "the database has reverted to an earlier state, so recent changes of "
+                    + "configurations and accounts are lost.\n"
+                    + "Either a lagging replica became the primary, or an older dump was "
+                    + "restored",
+            "{node} has saved the lost versions in these folders: {folders}. Import "
+                    + "each zip file in them with `pharos config import FILE --namespace ID "
+                    + "--policy recover --apply --force`, and begin with the newest folder. The"
+                    + " command keeps what users have changed since the loss.\n"
+                    + "Each file name begins with the namespace ID. If a namespace was lost, "
+                    + "create it first. In a protected namespace, use --request NOTE instead of"
+                    + " --apply. The subfolder gray contains gray releases, which you must "
+                    + "publish again manually. Deleted configurations, removed users and old "
+                    + "passwords may be back, so check `pharos audit` and `pharos user list`. "
+                    + "This finding disappears after a day, or when the node restarts"),
     REMOVALS_LOST(
             "changes-lost",
             LOSS,
             OBSERVER,
-            "the database has reverted to an earlier state, so recent changes of configurations"
-                    + " and accounts are lost.\n"
-                    + "Either a lagging replica became the primary, or an older dump was restored",
-            "no content needs to be imported. Deleted configurations, "
-                    + "removed users and old passwords may be back, so check the "
-                    + "configurations and `pharos user list`.\n"
-                    + "This finding disappears after a day, or when the node restarts"),
+            "the database has reverted to an earlier state, so recent changes of "
+                    + "configurations and accounts are lost.\n"
+                    + "Either a lagging replica became the primary, or an older dump was "
+                    + "restored",
+            "no content needs to be imported.\n"
+                    + "Deleted configurations, removed users and old passwords may be back, so "
+                    + "check `pharos audit` and `pharos user list`. This finding disappears "
+                    + "after a day, or when the node restarts"),
     VERSIONS_DROPPED(
             "changes-lost",
             LOSS,
             OBSERVER,
             "the database lost data and an operator decided how to continue, so this node has"
                     + " discarded its versions of {count} configurations",
-            "{node} has saved the lost versions in these folders, oldest "
-                    + "first: {folders}. Import each zip file in them with `pharos "
-                    + "config import FILE --namespace ID --policy overwrite --apply "
-                    + "--force`. The command also replaces changes that were made "
-                    + "after the loss, so run it without --apply first.\n"
-                    + "Each file name begins with the namespace ID. If a namespace "
-                    + "was lost, create it first. In a protected namespace, use "
-                    + "--request NOTE instead of --apply. The subfolder gray contains "
-                    + "gray releases, which you must publish again manually. This "
-                    + "finding disappears after a day, or when the node restarts"),
+            "{node} has saved the lost versions in these folders: {folders}. Import "
+                    + "each zip file in them with `pharos config import FILE --namespace ID "
+                    + "--policy recover --apply --force`, and begin with the newest folder. The"
+                    + " command keeps what users have changed since the loss.\n"
+                    + "Each file name begins with the namespace ID. If a namespace was lost, "
+                    + "create it first. In a protected namespace, use --request NOTE instead of"
+                    + " --apply. The subfolder gray contains gray releases, which you must "
+                    + "publish again manually. Deleted configurations, removed users and old "
+                    + "passwords may be back, so check `pharos audit` and `pharos user list`. "
+                    + "This finding disappears after a day, or when the node restarts"),
 
     // Problems with the node and its machine.
     SETTING_UNKNOWN(

@@ -50,6 +50,6 @@ record LostChangesReport(NodeRuntime runtime, Findings findings, Phrase node) {
     }
 
     private static Phrase names(List<Path> folders) {
-        return Phrase.list(folders.stream().map(Path::toString).toList());
+        return Phrase.list(folders.reversed().stream().map(Path::toString).toList());
     }
 }

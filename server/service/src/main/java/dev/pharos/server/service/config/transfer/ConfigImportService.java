@@ -23,6 +23,7 @@ import dev.pharos.server.service.config.transfer.ImportStep.Action;
 import dev.pharos.server.service.layout.InternalConfig;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.StageFailures;
+import dev.pharos.server.state.WholeHistory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +53,13 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
         /** Stops at the first existing configuration. See {@link Target#followsNacos}. */
         ABORT,
         SKIP,
-        OVERWRITE
+        OVERWRITE,
+        /** Overwrites, but keeps what users have changed since the store last lost data. */
+        RECOVER;
+
+        boolean overwrites() {
+            return this == OVERWRITE || this == RECOVER;
+        }
     }
 
     /**
@@ -289,6 +296,11 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
                 entries.stream().collect(groupingBy(entry -> key(target, entry), counting()));
         List<ImportStep> steps = new ArrayList<>();
         Set<InternalConfig> differing = differingOwners(caller, target, entries);
+        Map<ConfigKey, Phrase> newer =
+                target.policy() == ImportPolicy.RECOVER
+                        ? ChangesSinceLoss.in(
+                                target.namespace(), WholeHistory.of(configs.internal().stored()))
+                        : Map.of();
         boolean isAborted = false;
         for (Entry entry : entries) {
             ConfigKey key = key(target, entry);
@@ -302,11 +314,14 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
                 Phrase reason =
                         new Phrase("another configuration in this import has the same name");
                 steps.add(ImportStep.leavingOut(key, Action.REFUSE, reason));
-            } else if (target.policy() != ImportPolicy.OVERWRITE
+            } else if (!target.policy().overwrites()
                     && (differs.isPresent() || exists(caller, key))) {
                 isAborted = target.policy() == ImportPolicy.ABORT;
                 Action action = isAborted ? Action.STOP : Action.SKIP;
                 steps.add(ImportStep.leavingOut(key, action, differs.orElse(EXISTS)));
+            } else if (newer.containsKey(key)
+                    && preview(caller, edit(target, entry)).edit().isPresent()) {
+                steps.add(ImportStep.leavingOut(key, Action.SKIP, newer.get(key)));
             } else {
                 steps.add(ImportStep.writing(edit(target, entry), Action.CREATE));
             }
@@ -509,9 +524,7 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
                 entry.isComplete() && !target.followsNacos()
                         ? clearingAbsent(entry.metadata(), key(target, entry))
                         : entry.metadata(),
-                target.policy() == ImportPolicy.OVERWRITE
-                        ? Optional.empty()
-                        : Optional.of(Expected.NOTHING));
+                target.policy().overwrites() ? Optional.empty() : Optional.of(Expected.NOTHING));
     }
 
     /** Adds an empty value for each field that only the stored configuration has. */
