@@ -120,6 +120,28 @@ final class DatabaseLossTest {
 
     @Test
     @Tag("all")
+    void theFolderOfAnEarlierLossUndoesNoLaterChange() {
+        assumeTrue(kind == DatabaseKind.MYSQL, "the test follows the steps of mysqldump");
+        first.curl().publishUntilAccepted("g", "a", "1");
+        TableDump earlier = TableDump.take(server, "earlier");
+        first.curl().publishUntilAccepted("g", "a", "2");
+        earlier.load(_ -> {});
+        await().until(() -> health(first), seen -> seen.contains("changes-lost"));
+        first.curl().publishUntilAccepted("g", "a", "3");
+        TableDump later = TableDump.take(server, "later");
+        first.curl().publishUntilAccepted("g", "b", "lost");
+        later.load(_ -> {});
+        await().until(() -> health(first).split("changes-lost", -1).length > 2);
+        first.curl().publishUntilAccepted("g", "c", "1");
+
+        importAsPrinted(FindingKind.CHANGES_LOST, 1);
+
+        awaitContent(second, "b", "lost");
+        assertThat(first.curl().tryRead("g", "a").body()).isEqualTo("3");
+    }
+
+    @Test
+    @Tag("all")
     void theAdviceLeavesOutTheFolderOfAnEarlierChangeBySql() {
         assumeTrue(kind == DatabaseKind.MYSQL, "the test follows the steps of mysqldump");
         first.curl().publishUntilAccepted("g", "a", "outdated");
@@ -324,6 +346,29 @@ final class DatabaseLossTest {
     }
 
     @Test
+    void recoversRemovedRowsButKeepsWhatWasWrittenSince() {
+        for (int i = 0; i < 12; i++) {
+            first.curl().publishUntilAccepted("g", "c" + i, "lost");
+        }
+        awaitContent(second, "c11", "lost");
+        server.run("nacos", "TRUNCATE config_info");
+        await().until(() -> health(first), seen -> seen.contains("removals-held"));
+        String insert =
+                "INSERT INTO config_info (data_id, group_id, content, gmt_modified) VALUES"
+                        + " ('%s', 'g', 'newer', NOW() + INTERVAL '1' DAY)";
+        server.run("nacos", insert.formatted("c1"));
+        runAsPrinted(first, "accept-loss");
+        first.curl().publishUntilAccepted("g", "c2", "newer");
+        server.run("nacos", insert.formatted("c3"));
+        awaitContent(first, "c3", "newer");
+
+        importAsPrinted(FindingKind.VERSIONS_DROPPED, 1);
+
+        awaitContent(second, "c0", "lost");
+        List.of("c1", "c2", "c3").forEach(dataId -> awaitContent(first, dataId, "newer"));
+    }
+
+    @Test
     @Tag("all")
     void goesOnWhenTheTablesDoNotFitIntoItsHeap() {
         first.curl().publishUntilAccepted("g", "a", "served");
@@ -363,16 +408,12 @@ final class DatabaseLossTest {
                             .sorted(Comparator.reverseOrder())
                             .toList();
             assertThat(named).as(printed).isNotEmpty();
-            assertThat(
-                            named.stream()
-                                    .map(
-                                            file ->
-                                                    remedy.attempt(
-                                                            "config import",
-                                                            file.toString(),
-                                                            "public"))
-                                    .mapToInt(Cli.Result::status)
-                                    .max())
+            List<Cli.Result> results =
+                    named.stream()
+                            .map(file -> remedy.attempt("config import", file.toString(), "public"))
+                            .toList();
+            assertThat(results.stream().mapToInt(Cli.Result::status).max())
+                    .as("%s", results)
                     .hasValue(status);
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);

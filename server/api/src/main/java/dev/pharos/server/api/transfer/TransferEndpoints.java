@@ -46,18 +46,20 @@ public record TransferEndpoints(ConfigTransfers transfers, Executor tasks) imple
 
     public static final Param<Optional<HttpCall.Upload>> ARCHIVE = Field.file("file").optional();
     private static final Param<ImportPolicy> POLICY =
-            text("policy")
-                    .known("ABORT", "SKIP", "OVERWRITE", "RECOVER")
-                    .about("what to do if a configuration already exists")
-                    .nonBlank()
-                    .as(TransferEndpoints::policy)
-                    .or(ImportPolicy.ABORT);
+            policy(new Phrase("ABORT, SKIP or OVERWRITE"), "ABORT", "SKIP", "OVERWRITE");
+    private static final Param<ImportPolicy> OWN_POLICY =
+            policy(
+                    new Phrase("ABORT, SKIP, OVERWRITE or RECOVER"),
+                    "ABORT",
+                    "SKIP",
+                    "OVERWRITE",
+                    "RECOVER");
 
     /** The destination of an import or a clone in Pharos' own API. */
     public static final Param<Target> TARGET =
             Param.of(
                     NAMESPACE,
-                    POLICY,
+                    OWN_POLICY,
                     (namespace, policy) -> new Target(namespace, policy, "", false));
 
     private static final Param<String> AUTHOR =
@@ -234,12 +236,19 @@ public record TransferEndpoints(ConfigTransfers transfers, Executor tasks) imple
                 .map(body -> Json.parseObjects(body).stream().map(selected).toList());
     }
 
-    private static ImportPolicy policy(String name) {
-        try {
-            return ImportPolicy.valueOf(name);
-        } catch (IllegalArgumentException _) {
-            throw Field.invalid("policy", name, new Phrase("ABORT, SKIP, OVERWRITE or RECOVER"));
-        }
+    private static Param<ImportPolicy> policy(Phrase expected, String... names) {
+        return text("policy")
+                .known(names)
+                .about("what to do if a configuration already exists")
+                .nonBlank()
+                .as(
+                        name -> {
+                            if (!List.of(names).contains(name)) {
+                                throw Field.invalid("policy", name, expected);
+                            }
+                            return ImportPolicy.valueOf(name);
+                        })
+                .or(ImportPolicy.ABORT);
     }
 
     private static HttpResponse respond(Request request, TransferOutcome outcome) {

@@ -69,8 +69,8 @@ final class ConfigImportCli implements Callable<Integer> {
             paramLabel = "WORD",
             description =
                     "What to do if a configuration already exists: abort (default), skip,"
-                            + " overwrite or recover. The policy recover overwrites, but keeps what"
-                            + " users have changed since the database last lost data.")
+                            + " overwrite or recover. The policy recover imports lost versions,"
+                            + " and skips each configuration that has changed since the loss.")
     private String policy = "abort";
 
     @Override

@@ -188,6 +188,7 @@ final class ConfigRollbackCliTest {
         at.publish("canary", "g", "a", "bad", "tag", "blue");
         assertThat(back("canary", time, " --apply").exits(1).err())
                 .contains("tag_blue has changed since that time");
+        back("canary", time, " --user admin").exits(1);
         at.publish("canary", "g", "a", "good", "tag", "blue");
         back("canary", time, " --apply").exits(0);
 

@@ -6,10 +6,13 @@ import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.config.HistoryRow.Operation;
 import dev.pharos.core.model.BuiltInUsers;
 import dev.pharos.core.model.Phrase;
-import dev.pharos.server.service.config.PastState;
+import dev.pharos.server.service.config.ConfigService;
+import dev.pharos.server.service.config.ConfigVersionService;
 import dev.pharos.server.service.config.PastState.Cause;
 import dev.pharos.server.service.config.PastState.Unknown;
 import dev.pharos.server.service.config.PastStates.Past;
+import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.client.EncodedValue;
 import dev.pharos.server.spi.store.HistoryArchive;
 import dev.pharos.server.state.ConfigStateMachine;
 import java.util.List;
@@ -22,19 +25,20 @@ import java.util.stream.Stream;
  *
  * @param user counts only the gray releases that this user has changed
  */
-record ChangedGrays(ConfigStateMachine stored, Optional<String> user) {
+record ChangedGrays(ConfigService configs, Caller caller, Optional<String> user) {
     private static final Phrase BEGUN =
             new Phrase(
-                    "its gray release {gray} began after that time, and goes on. To go back"
-                            + " completely, stop the gray release");
+                    "its gray release {gray} began after that time, and is still running. To"
+                            + " complete the rollback, stop the gray release");
     private static final Phrase CHANGED =
             new Phrase(
-                    "its gray release {gray} has changed since that time, and goes on. Stop the"
-                            + " gray release, or publish it again as in history entry {entry}");
+                    "its gray release {gray} has changed since that time, and is still running."
+                            + " Stop the gray release, or publish the content and the rule that it"
+                            + " had before history entry {entry}");
     private static final Phrase LOST =
             new Phrase(
                     "its gray release {gray} has disappeared from the database since that time."
-                            + " History entry {entry} has the content");
+                            + " `pharos config history` lists its versions");
     private static final Phrase UNRECORDED =
             new Phrase(
                     "tables older than Nacos 2.5 have no history for gray releases, so check the"
@@ -42,11 +46,11 @@ record ChangedGrays(ConfigStateMachine stored, Optional<String> user) {
 
     /** Returns one reason for each such gray release of a configuration. */
     List<Unknown> of(Past past) {
-        Optional<ConfigView> view = stored.view(past.key());
-        if (past.state() instanceof PastState.Absent
-                && view.flatMap(ConfigView::formal).isPresent()) {
-            return List.of(); // The removal ends the gray releases.
+        if (past.grayRows().isEmpty()
+                && stored().view(past.key()).filter(one -> !one.grays().isEmpty()).isEmpty()) {
+            return List.of();
         }
+        Optional<ConfigView> view = configs.find(caller, past.key()).map(EncodedValue::value);
         return Stream.concat(
                         view.stream()
                                 .flatMap(one -> one.grays().stream())
@@ -61,7 +65,7 @@ record ChangedGrays(ConfigStateMachine stored, Optional<String> user) {
         List<HistoryRow> rows =
                 past.grayRows().stream().filter(row -> row.grayName().equals(name)).toList();
         if (rows.isEmpty()) {
-            return stored.historyArchive().map(HistoryArchive::recordsGrays).orElse(true)
+            return stored().historyArchive().map(HistoryArchive::recordsGrays).orElse(true)
                     ? Optional.empty()
                     : Optional.of(new Unknown(Cause.OLD_TABLES, UNRECORDED.with("gray", name)));
         }
@@ -74,7 +78,7 @@ record ChangedGrays(ConfigStateMachine stored, Optional<String> user) {
     }
 
     /** The first row after the cut holds the former version, unless it records the beginning. */
-    private static Optional<Phrase> difference(
+    private Optional<Phrase> difference(
             HistoryRow first, HistoryRow last, Optional<GrayRelease> running) {
         String name = first.grayName();
         if (first.operation() == Operation.INSERT) {
@@ -82,14 +86,20 @@ record ChangedGrays(ConfigStateMachine stored, Optional<String> user) {
         }
         if (running.isEmpty()) {
             // A user who has stopped or promoted a gray release does not want it back.
-            return Optional.of(LOST.with("gray", name).with("entry", first.number()))
+            return Optional.of(LOST.with("gray", name))
                     .filter(_ -> user(last).equals(BuiltInUsers.DATABASE));
         }
+        HistoryRow.Body former =
+                new ConfigVersionService(configs).version(caller, first.key(), first.number());
         boolean isSame =
-                first.md5().equals(running.get().content().md5())
+                former.content().text().equals(running.get().content().text())
                         && first.gray().equals(Optional.of(running.get().rule()));
         return Optional.of(CHANGED.with("gray", name).with("entry", first.number()))
                 .filter(_ -> !isSame);
+    }
+
+    private ConfigStateMachine stored() {
+        return configs.history().stateMachine();
     }
 
     private static String user(HistoryRow row) {

@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -178,11 +179,20 @@ public record RollbackPlanner(PastStates states, ChangePlanner planner, Approved
                                                         : Stream.empty())
                                 .toList());
         units.forEach(unit -> plan(caller, unit, former, draft));
-        var grays = new ChangedGrays(states.history().stateMachine(), selection.user());
+        Set<ConfigKey> removed =
+                draft.steps.stream()
+                        .map(Step::change)
+                        .filter(change -> change.after().isEmpty())
+                        .map(ConfigChange::key)
+                        .collect(Collectors.toSet());
+        var grays = new ChangedGrays(planner.configs(), caller, selection.user());
         for (Past one : readable) {
             if (selection.hasName(one.key()) && !(one.state() instanceof Unknown)) {
                 one.doubt().ifPresent(why -> draft.doubts.add(new Doubt(one.key(), why)));
-                grays.of(one).forEach(why -> draft.doubts.add(new Doubt(one.key(), why)));
+                // A removal also ends the gray releases.
+                if (!removed.contains(one.key())) {
+                    grays.of(one).forEach(why -> draft.doubts.add(new Doubt(one.key(), why)));
+                }
             }
         }
         draft.warnAboutClocks();
@@ -279,7 +289,12 @@ public record RollbackPlanner(PastStates states, ChangePlanner planner, Approved
 
     /** Refuses a mistyped user, who would otherwise look like "nothing has changed". */
     private static void requireKnownUser(Selection selection, String user, List<Past> known) {
-        if (known.stream().noneMatch(selection::selects)) {
+        boolean hasChangedGray =
+                known.stream()
+                        .filter(past -> selection.hasName(past.key()))
+                        .flatMap(past -> past.grayRows().stream())
+                        .anyMatch(row -> row.changed().author().user().equals(user));
+        if (!hasChangedGray && known.stream().noneMatch(selection::selects)) {
             throw FaultException.failedPrecondition(
                     Fault.Topic.EMPTY_SELECTION,
                     selection.namespace().id(),

@@ -1,42 +1,87 @@
 package dev.pharos.server.service.config.transfer;
 
+import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.HistoryGap;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.BuiltInUsers;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.service.config.ConfigService;
+import dev.pharos.server.service.config.ConfigVersionService;
+import dev.pharos.server.spi.Caller;
 import dev.pharos.server.state.WholeHistory;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
-/** Finds the changes that users have made since the store last lost data. */
-final class ChangesSinceLoss {
-    private static final Phrase NEWER =
-            new Phrase("a user has changed it since the loss, in history entry {entry}");
+/**
+ * Tells whether a configuration has changed since the database lost one of its versions. The
+ * methods block the caller.
+ *
+ * @param rows the history rows of the main versions, oldest first
+ * @param lastGap the last period whose changes the history lacks
+ */
+record ChangesSinceLoss(
+        ConfigService configs,
+        Caller caller,
+        Map<ConfigKey, List<HistoryRow>> rows,
+        Optional<HistoryGap> lastGap) {
 
-    private ChangesSinceLoss() {}
-
-    /**
-     * Returns a reason for each configuration whose main version has such a change. If the history
-     * records no loss, every change counts. Blocks the caller.
-     */
-    static Map<ConfigKey, Phrase> in(Namespace namespace, WholeHistory history) {
-        List<HistoryRow> gaps = new ArrayList<>();
-        history.scan(HistoryGap.KEY, gaps::add);
-        long loss = gaps.isEmpty() ? 0 : gaps.getLast().number();
-        Map<ConfigKey, Phrase> changed = new HashMap<>();
+    static ChangesSinceLoss in(Namespace namespace, ConfigService configs, Caller caller) {
+        WholeHistory history = WholeHistory.of(configs.history().stateMachine());
+        Map<ConfigKey, List<HistoryRow>> rows = new HashMap<>();
         history.scan(
                 namespace,
                 row -> {
-                    if (row.number() > loss
-                            && row.gray().isEmpty()
-                            && !row.changed().author().user().equals(BuiltInUsers.DATABASE)) {
-                        changed.put(row.key(), NEWER.with("entry", row.number()));
+                    if (row.gray().isEmpty()) {
+                        rows.computeIfAbsent(row.key(), _ -> new ArrayList<>()).add(row);
                     }
                 });
-        return changed;
+        return new ChangesSinceLoss(
+                configs, caller, rows, history.gaps().reversed().stream().findFirst());
+    }
+
+    /** Returns why the lost text must not replace the stored state, or empty if it may. */
+    Optional<Phrase> objection(ConfigKey key, String lostText) {
+        List<HistoryRow> own = rows.getOrDefault(key, List.of());
+        if (own.isEmpty() || isAsTheLossLeftIt(own, lostText)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new Phrase("it has changed since the loss; see history entry {entry}")
+                        .with("entry", own.getLast().number()));
+    }
+
+    private boolean isAsTheLossLeftIt(List<HistoryRow> own, String lostText) {
+        HistoryRow newest = own.getLast();
+        Optional<HistoryRow> loss =
+                own.reversed().stream()
+                        .filter(row -> row.changed().author().user().equals(BuiltInUsers.DATABASE))
+                        .filter(row -> holds(row, lostText))
+                        .findFirst();
+        if (loss.isEmpty()) {
+            // A dump that is loaded slowly also replaces the rows that record its first losses.
+            return lastGap.filter(gap -> newest.changed().atMillis() <= gap.knownMillis())
+                    .isPresent();
+        }
+        // Somebody may have written to the database before a node recorded the loss.
+        return loss.get().equals(newest)
+                && configs.history()
+                        .stateMachine()
+                        .formal(newest.key())
+                        .filter(now -> now.modified().atMillis() > newest.published().atMillis())
+                        .isEmpty();
+    }
+
+    /** The row of an encrypted secret has the md5 of the encrypted text. */
+    private boolean holds(HistoryRow row, String text) {
+        if (!row.key().isCipher()) {
+            return row.md5().equals(ConfigContent.of(text, "", "").md5());
+        }
+        var versions = new ConfigVersionService(configs);
+        return versions.version(caller, row.key(), row.number()).content().text().equals(text);
     }
 }

@@ -23,7 +23,6 @@ import dev.pharos.server.service.config.transfer.ImportStep.Action;
 import dev.pharos.server.service.layout.InternalConfig;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.StageFailures;
-import dev.pharos.server.state.WholeHistory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +53,7 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
         ABORT,
         SKIP,
         OVERWRITE,
-        /** Overwrites, but keeps what users have changed since the store last lost data. */
+        /** Imports lost versions, and skips each configuration that has changed since the loss. */
         RECOVER;
 
         boolean overwrites() {
@@ -297,10 +296,7 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
         List<ImportStep> steps = new ArrayList<>();
         Set<InternalConfig> differing = differingOwners(caller, target, entries);
         Map<ConfigKey, Phrase> newer =
-                target.policy() == ImportPolicy.RECOVER
-                        ? ChangesSinceLoss.in(
-                                target.namespace(), WholeHistory.of(configs.internal().stored()))
-                        : Map.of();
+                target.policy() == ImportPolicy.RECOVER ? newer(caller, target, entries) : Map.of();
         boolean isAborted = false;
         for (Entry entry : entries) {
             ConfigKey key = key(target, entry);
@@ -319,8 +315,7 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
                 isAborted = target.policy() == ImportPolicy.ABORT;
                 Action action = isAborted ? Action.STOP : Action.SKIP;
                 steps.add(ImportStep.leavingOut(key, action, differs.orElse(EXISTS)));
-            } else if (newer.containsKey(key)
-                    && preview(caller, edit(target, entry)).edit().isPresent()) {
+            } else if (newer.containsKey(key)) {
                 steps.add(ImportStep.leavingOut(key, Action.SKIP, newer.get(key)));
             } else {
                 steps.add(ImportStep.writing(edit(target, entry), Action.CREATE));
@@ -341,6 +336,24 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
                         entries.stream().map(entry -> edit(target, entry)).toList(),
                         steps,
                         edit -> preview(caller, edit));
+    }
+
+    /**
+     * Returns the reason for each entry that would undo a change since the loss. Such an entry also
+     * excludes the other parts of its skill, prompt, MCP server or agent.
+     */
+    private Map<ConfigKey, Phrase> newer(Caller caller, Target target, List<Entry> entries) {
+        var changes = ChangesSinceLoss.in(target.namespace(), configs, caller);
+        Map<ConfigKey, Phrase> reasons = new TreeMap<>();
+        for (List<Patch> unit :
+                internal().units(entries.stream().map(entry -> edit(target, entry)).toList())) {
+            unit.stream()
+                    .filter(edit -> preview(caller, edit).edit().isPresent())
+                    .flatMap(edit -> changes.objection(edit.key(), edit.text().orElse("")).stream())
+                    .findFirst()
+                    .ifPresent(reason -> unit.forEach(edit -> reasons.put(edit.key(), reason)));
+        }
+        return reasons;
     }
 
     private InternalImport internal() {
