@@ -1,6 +1,7 @@
 package dev.pharos.server.spi;
 
 import dev.pharos.core.model.IpAddresses;
+import java.util.regex.Pattern;
 
 /**
  * The host and HTTP port of a node. The address may change, so nodes are identified by their node
@@ -12,6 +13,8 @@ import dev.pharos.core.model.IpAddresses;
  * @param host a host name, an IPv4 address, or an IPv6 address without brackets
  */
 public record NodeAddress(String host, int port) implements Comparable<NodeAddress> {
+    private static final Pattern LOOPBACK = Pattern.compile("127\\.[0-9.]+|(0*:)+:?0*1");
+
     @Override
     public int compareTo(NodeAddress other) {
         int byHost = hostKey().compareTo(other.hostKey());
@@ -58,6 +61,6 @@ public record NodeAddress(String host, int port) implements Comparable<NodeAddre
 
     /** Returns whether the host is a loopback address. A host name is not resolved. */
     public boolean isLoopback() {
-        return IpAddresses.canonical(host).matches("127\\.[0-9.]+|(0*:)+:?0*1");
+        return LOOPBACK.matcher(IpAddresses.canonical(host)).matches();
     }
 }

@@ -6,6 +6,7 @@ import dev.pharos.server.spi.NodeAddress;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.OptionalInt;
+import java.util.regex.Pattern;
 
 /**
  * One node of the node list.
@@ -19,11 +20,12 @@ public record SeedNode(NodeAddress address, OptionalInt peerPort) implements Com
     private static final Phrase EXPECTED =
             new Phrase("HOST, HOST:PORT or [IPV6]:PORT, optionally followed by ?raft_port=PORT");
     private static final String PEER_PORT = "raft_port=";
-    private static final String NAME = "[a-z0-9_]([a-z0-9._-]*[a-z0-9_])?";
-    private static final String NUMBERS = "[0-9.]+";
-    private static final String IPV4 =
-            "((25[0-5]|2[0-4]\\d|1?\\d?\\d)\\.){3}(25[0-5]|2[0-4]\\d|1?\\d?\\d)";
-    private static final String IPV6 = "[0-9a-f.]*(:[0-9a-f.]*){2,7}(%[\\w.-]+)?";
+    private static final Pattern NAME = Pattern.compile("[a-z0-9_]([a-z0-9._-]*[a-z0-9_])?");
+    private static final Pattern NUMBERS = Pattern.compile("[0-9.]+");
+    private static final Pattern IPV4 =
+            Pattern.compile("((25[0-5]|2[0-4]\\d|1?\\d?\\d)\\.){3}(25[0-5]|2[0-4]\\d|1?\\d?\\d)");
+    private static final Pattern IPV6 = Pattern.compile("[0-9a-f.]*(:[0-9a-f.]*){2,7}(%[\\w.-]+)?");
+    private static final Pattern PORT = Pattern.compile("\\d{1,5}");
     private static final int PORT_MAX = 65_535;
     private static final String LOCAL = "127.0.0.1";
 
@@ -66,7 +68,7 @@ public record SeedNode(NodeAddress address, OptionalInt peerPort) implements Com
     }
 
     private static int port(String port, String text, Object where) {
-        if (port.matches("\\d{1,5}")) {
+        if (PORT.matcher(port).matches()) {
             int number = Integer.parseInt(port);
             if (number >= 1 && number <= PORT_MAX) {
                 return number;
@@ -80,18 +82,21 @@ public record SeedNode(NodeAddress address, OptionalInt peerPort) implements Com
         String host = written.toLowerCase(Locale.ROOT);
         if (host.startsWith("[") && host.endsWith("]")) {
             host = host.substring(1, host.length() - 1);
-            if (!host.matches(IPV6)) {
+            if (!IPV6.matcher(host).matches()) {
                 throw FaultException.invalid(where, text, EXPECTED);
             }
             return host;
         }
-        if (host.matches(IPV6)) {
+        if (IPV6.matcher(host).matches()) {
             return host;
         }
         if (host.endsWith(".")) {
             host = host.substring(0, host.length() - 1);
         }
-        boolean known = host.matches(NUMBERS) ? host.matches(IPV4) : host.matches(NAME);
+        boolean known =
+                NUMBERS.matcher(host).matches()
+                        ? IPV4.matcher(host).matches()
+                        : NAME.matcher(host).matches();
         if (!known) {
             throw FaultException.invalid(where, text, EXPECTED);
         }
@@ -106,7 +111,7 @@ public record SeedNode(NodeAddress address, OptionalInt peerPort) implements Com
     /** Returns whether the host is a DNS name, which may resolve to several addresses. */
     public boolean isDnsName() {
         String host = address.host();
-        return host.indexOf(':') < 0 && !host.matches(NUMBERS);
+        return host.indexOf(':') < 0 && !NUMBERS.matcher(host).matches();
     }
 
     /**

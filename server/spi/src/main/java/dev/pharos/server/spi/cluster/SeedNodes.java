@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -19,7 +20,8 @@ import java.util.stream.Collectors;
  */
 public record SeedNodes(List<SeedNode> seeds) {
     private static final char COMMENT = '#';
-    private static final String SEPARATORS = "[,;\\s]+";
+    private static final Pattern SEPARATORS = Pattern.compile("[,;\\s]+");
+    private static final Pattern LINE_BREAK = Pattern.compile("\\R");
 
     public SeedNodes {
         seeds = seeds.stream().sorted().distinct().toList();
@@ -39,7 +41,7 @@ public record SeedNodes(List<SeedNode> seeds) {
      */
     public static SeedNodes parse(String text, Object source, int standardPort) {
         TreeMap<NodeAddress, SeedNode> byAddress = new TreeMap<>();
-        String[] lines = text.split("\\R", -1);
+        String[] lines = LINE_BREAK.split(text, -1);
         for (int i = 0; i < lines.length; i++) {
             int number = i + 1;
             Phrase line = new Phrase(" line {number}").with("number", number);
@@ -70,7 +72,7 @@ public record SeedNodes(List<SeedNode> seeds) {
      */
     public static List<List<String>> repeatedEntries(String text, int standardPort) {
         Map<NodeAddress, List<String>> byAddress = new TreeMap<>();
-        for (String line : text.split("\\R", -1)) {
+        for (String line : LINE_BREAK.split(text, -1)) {
             for (String word : words(line)) {
                 NodeAddress address = SeedNode.parse(word, "the list", standardPort).address();
                 byAddress.computeIfAbsent(address, _ -> new ArrayList<>()).add(word);
@@ -82,7 +84,7 @@ public record SeedNodes(List<SeedNode> seeds) {
     private static List<String> words(String line) {
         int comment = line.indexOf(COMMENT);
         String entries = comment < 0 ? line : line.substring(0, comment);
-        String[] words = entries.replace("\uFEFF", "").split(SEPARATORS, -1);
+        String[] words = SEPARATORS.split(entries.replace("\uFEFF", ""), -1);
         return Arrays.stream(words).filter(word -> !word.isEmpty()).toList();
     }
 
