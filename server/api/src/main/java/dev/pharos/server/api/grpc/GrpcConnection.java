@@ -417,7 +417,8 @@ public final class GrpcConnection implements ClientConnection {
         onLoop(() -> context.largeWrites().add(loop(), aboutBytes, work));
     }
 
-    void after(Duration delay, Runnable task) {
+    /** Runs a task later, unless the connection has ended. Call this on the event loop. */
+    public void after(Duration delay, Runnable task) {
         var _ = timer(delay, task);
     }
 

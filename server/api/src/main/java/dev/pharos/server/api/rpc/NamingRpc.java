@@ -137,6 +137,7 @@ record NamingRpc(
         if (call.json().flag("subscribe", false)) {
             instanceService.query(call.caller(), service, clusters);
             list = begin(call, service, clusters);
+            call.client().subscriptions().began(service, clusters, list);
         } else {
             subscriptions.unsubscribe(service, clusters, call.client());
             call.client().subscriptions().remove(service, clusters);

@@ -12,6 +12,7 @@ import dev.pharos.server.spi.client.EncodedValue;
 import dev.pharos.server.spi.client.ServiceList;
 import dev.pharos.server.spi.client.SharedTail;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,7 @@ final class ServiceSubscriptions {
     private final GrpcConnection connection;
     private final RpcDispatcher.Services services;
     private final ListEncoder encoder;
+    private final RecentSubscriptions recent;
 
     private record Subscribed(ServiceName service, String clusters) {
         @Override
@@ -53,6 +55,7 @@ final class ServiceSubscriptions {
         this.connection = connection;
         this.services = services;
         this.encoder = encoder;
+        this.recent = new RecentSubscriptions(connection);
     }
 
     /**
@@ -66,6 +69,11 @@ final class ServiceSubscriptions {
             throw ConnectedClient.tooMany("subscriptions");
         }
         return subscribed.add(subscription);
+    }
+
+    /** Records the list that answers a subscription. Call this on the event loop. */
+    void began(ServiceName service, String clusters, ServiceList list) {
+        recent.answered(new Subscribed(service, clusters), list.view().value());
     }
 
     void remove(ServiceName service, String clusters) {
@@ -102,7 +110,7 @@ final class ServiceSubscriptions {
      * encoding does not delay the event loop. If the service changes after that, another push
      * follows.
      */
-    private final class ServicePush implements PushRequest {
+    private sealed class ServicePush implements PushRequest {
         private static final String TYPE = "NotifySubscriberRequest";
 
         private final ChangeEvent.ServiceChanged changed;
@@ -153,9 +161,16 @@ final class ServiceSubscriptions {
             sentNanos = System.nanoTime();
             services.pushes().sent();
             ServiceList list = list();
+            recent.pushed(subscription, list.view().value(), this::repeat);
             byte[] names = list.view().encoded(ServicePush.class, ServicePush::names);
             return Payload.request(TYPE, requestId, names)
                     .continuedWith(ServiceJson.grpcOpening(list), end(list.view()));
+        }
+
+        private void repeat() {
+            if (subscribed.contains(subscription)) {
+                connection.offer(new RepeatedPush(changed));
+            }
         }
 
         private static byte[] names(ServiceView view) {
@@ -182,5 +197,25 @@ final class ServiceSubscriptions {
         public void missing() {
             changed.acknowledgement().missing();
         }
+    }
+
+    /**
+     * Pushes the current list again. It replaces no waiting push, and nobody awaits its outcome.
+     */
+    private final class RepeatedPush extends ServicePush {
+        RepeatedPush(ChangeEvent.ServiceChanged changed) {
+            super(changed, null);
+        }
+
+        @Override
+        public Object key() {
+            return List.of(super.key());
+        }
+
+        @Override
+        public void acknowledged() {}
+
+        @Override
+        public void missing() {}
     }
 }

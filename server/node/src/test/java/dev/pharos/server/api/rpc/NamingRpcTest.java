@@ -8,6 +8,7 @@ import dev.pharos.server.api.grpc.RpcProbe;
 import dev.pharos.server.api.json.JsonObject;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.Callable;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -100,6 +101,24 @@ final class NamingRpcTest {
                                         .objects("hosts")
                                         .size(),
                         seen -> seen == 301);
+    }
+
+    @Test
+    void repeatsAPushThatMayHaveOvertakenTheResponseToItsSubscription() {
+        RpcNode.ask(client, "SubscribeServiceRequest", "{'subscribe':true," + ORDERS + "}");
+        register(node.client(), "10.0.0.1", 80);
+        Callable<List<String>> pushed =
+                () -> ips(RpcNode.body(client.next()).object("serviceInfo").orElseThrow());
+        Awaitility.await().until(pushed, List.of("10.0.0.1")::equals);
+        long firstNanos = System.nanoTime();
+
+        // The push after the subscription can have the same list, but it comes at once.
+        Awaitility.await()
+                .until(
+                        pushed,
+                        ips ->
+                                ips.equals(List.of("10.0.0.1"))
+                                        && System.nanoTime() - firstNanos > 100_000_000);
     }
 
     @Test
