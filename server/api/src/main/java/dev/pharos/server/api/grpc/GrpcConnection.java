@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * The HTTP/2 connection of one client. The client's ephemeral instances and subscriptions belong to
  * the connection.
  *
- * <p>The public methods are thread-safe and never block. Only the event loop of the connection may
- * use the fields that are not volatile.
+ * <p>The public methods never block. They are thread-safe, unless they say otherwise. Only the
+ * event loop of the connection may use the fields that are not volatile.
  */
 public final class GrpcConnection implements ClientConnection {
     /** The number of characters that a connection keeps from forwarding headers. */
@@ -417,7 +417,7 @@ public final class GrpcConnection implements ClientConnection {
         onLoop(() -> context.largeWrites().add(loop(), aboutBytes, work));
     }
 
-    /** Runs a task later, unless the connection has ended. Call this on the event loop. */
+    /** Runs a task later, unless the connection has ended. Call this only on the event loop. */
     public void after(Duration delay, Runnable task) {
         var _ = timer(delay, task);
     }

@@ -33,22 +33,25 @@ final class RecentSubscriptions {
         this.connection = connection;
     }
 
-    /** Records the list with which the node answers a subscription. */
+    /** Records the list in the response to a subscription, unless a recent response is known. */
     void answered(Object subscription, ServiceView view) {
         Response response = new Response(view);
-        responses.put(subscription, response);
+        if (responses.size() >= ConnectedClient.SUBSCRIPTIONS_MAX
+                || responses.putIfAbsent(subscription, response) != null) {
+            return;
+        }
         connection.after(
                 TIME,
                 () -> {
-                    responses.remove(subscription, response);
+                    responses.remove(subscription);
                     response.repetition.run();
                 });
     }
 
-    /** Schedules the repetition if a recent response had another list than this push. */
+    /** Schedules the repetition if a recent response contained a different list. */
     void pushed(Object subscription, ServiceView view, Runnable repetition) {
         Response response = responses.get(subscription);
-        if (response != null && !response.view.equals(view)) {
+        if (response != null && !response.view.isKnownSame(view)) {
             response.repetition = repetition;
         }
     }

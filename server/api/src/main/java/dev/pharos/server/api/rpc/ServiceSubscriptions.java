@@ -90,13 +90,19 @@ final class ServiceSubscriptions {
     }
 
     boolean offer(ChangeEvent.ServiceChanged changed) {
+        return offer(changed, false);
+    }
+
+    private boolean offer(ChangeEvent.ServiceChanged changed, boolean isRepetition) {
         if (!RpcResponses.hasMany(changed.view())) {
-            return connection.offer(new ServicePush(changed, null));
+            return connection.offer(new ServicePush(changed, null, isRepetition));
         }
         var _ =
                 encoder.encode(changed.view().value().name(), changed.clusters(), client)
                         .whenComplete(
-                                (list, _) -> connection.offer(new ServicePush(changed, list)));
+                                (list, _) ->
+                                        connection.offer(
+                                                new ServicePush(changed, list, isRepetition)));
         return !connection.isClosed();
     }
 
@@ -110,20 +116,27 @@ final class ServiceSubscriptions {
      * encoding does not delay the event loop. If the service changes after that, another push
      * follows.
      */
-    private sealed class ServicePush implements PushRequest {
+    private final class ServicePush implements PushRequest {
         private static final String TYPE = "NotifySubscriberRequest";
 
         private final ChangeEvent.ServiceChanged changed;
         private final @Nullable ServiceList encoded;
         private final Subscribed subscription;
+        private final boolean isRepetition;
         private long sentNanos;
 
         /**
          * Creates the push.
          *
          * @param encoded the instance list if it is long and was already encoded, otherwise null
+         * @param isRepetition whether the change was pushed before. Such a push replaces no waiting
+         *     push, and is not retried.
          */
-        ServicePush(ChangeEvent.ServiceChanged changed, @Nullable ServiceList encoded) {
+        ServicePush(
+                ChangeEvent.ServiceChanged changed,
+                @Nullable ServiceList encoded,
+                boolean isRepetition) {
+            this.isRepetition = isRepetition;
             this.changed = changed;
             this.encoded = encoded;
             this.subscription = new Subscribed(changed.view().value().name(), changed.clusters());
@@ -131,7 +144,7 @@ final class ServiceSubscriptions {
 
         @Override
         public Object key() {
-            return subscription;
+            return isRepetition ? List.of(subscription) : subscription;
         }
 
         @Override
@@ -169,7 +182,7 @@ final class ServiceSubscriptions {
 
         private void repeat() {
             if (subscribed.contains(subscription)) {
-                connection.offer(new RepeatedPush(changed));
+                offer(changed, true);
             }
         }
 
@@ -190,32 +203,16 @@ final class ServiceSubscriptions {
         @Override
         public void acknowledged() {
             services.pushes().arrived((System.nanoTime() - sentNanos) / NANOS_PER_MILLI);
-            changed.acknowledgement().arrived();
+            if (!isRepetition) {
+                changed.acknowledgement().arrived();
+            }
         }
 
         @Override
         public void missing() {
-            changed.acknowledgement().missing();
+            if (!isRepetition) {
+                changed.acknowledgement().missing();
+            }
         }
-    }
-
-    /**
-     * Pushes the current list again. It replaces no waiting push, and nobody awaits its outcome.
-     */
-    private final class RepeatedPush extends ServicePush {
-        RepeatedPush(ChangeEvent.ServiceChanged changed) {
-            super(changed, null);
-        }
-
-        @Override
-        public Object key() {
-            return List.of(super.key());
-        }
-
-        @Override
-        public void acknowledged() {}
-
-        @Override
-        public void missing() {}
     }
 }

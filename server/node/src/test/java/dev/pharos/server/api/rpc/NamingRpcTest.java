@@ -105,20 +105,19 @@ final class NamingRpcTest {
 
     @Test
     void repeatsAPushThatMayHaveOvertakenTheResponseToItsSubscription() {
+        long beginNanos = System.nanoTime();
         RpcNode.ask(client, "SubscribeServiceRequest", "{'subscribe':true," + ORDERS + "}");
         register(node.client(), "10.0.0.1", 80);
         Callable<List<String>> pushed =
                 () -> ips(RpcNode.body(client.next()).object("serviceInfo").orElseThrow());
-        Awaitility.await().until(pushed, List.of("10.0.0.1")::equals);
-        long firstNanos = System.nanoTime();
 
-        // The push after the subscription can have the same list, but it comes at once.
+        // The first push of the change comes at once.
         Awaitility.await()
                 .until(
                         pushed,
                         ips ->
                                 ips.equals(List.of("10.0.0.1"))
-                                        && System.nanoTime() - firstNanos > 100_000_000);
+                                        && System.nanoTime() - beginNanos > 2_900_000_000L);
     }
 
     @Test

@@ -5,6 +5,7 @@ import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.config.HistoryRow.Operation;
 import dev.pharos.core.model.BuiltInUsers;
+import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.service.config.ConfigService;
 import dev.pharos.server.service.config.ConfigVersionService;
@@ -73,8 +74,12 @@ record ChangedGrays(ConfigService configs, Caller caller, Optional<String> user)
                 && rows.stream().map(ChangedGrays::user).noneMatch(user.get()::equals)) {
             return Optional.empty();
         }
-        return difference(rows.getFirst(), rows.getLast(), running)
-                .map(reason -> new Unknown(Cause.GRAY, reason));
+        try {
+            return difference(rows.getFirst(), rows.getLast(), running)
+                    .map(reason -> new Unknown(Cause.GRAY, reason));
+        } catch (FaultException e) {
+            return Optional.of(new Unknown(Cause.UNREADABLE, e.phrase()));
+        }
     }
 
     /** The first row after the cut holds the former version, unless it records the beginning. */

@@ -11,6 +11,7 @@ import dev.pharos.server.service.config.ConfigService;
 import dev.pharos.server.service.config.ConfigVersionService;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.state.WholeHistory;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,13 +23,15 @@ import java.util.Optional;
  * methods block the caller.
  *
  * @param rows the history rows of the main versions, oldest first
- * @param lastGap the last period whose changes the history lacks
+ * @param gap the first gap of the last loss, or of a loss that is still reported with it
  */
 record ChangesSinceLoss(
         ConfigService configs,
         Caller caller,
         Map<ConfigKey, List<HistoryRow>> rows,
-        Optional<HistoryGap> lastGap) {
+        Optional<HistoryGap> gap) {
+    /** How long the finding {@code changes-lost} advises the import of a loss. */
+    private static final Duration ADVISED = Duration.ofDays(1);
 
     static ChangesSinceLoss in(Namespace namespace, ConfigService configs, Caller caller) {
         WholeHistory history = WholeHistory.of(configs.history().stateMachine());
@@ -40,8 +43,15 @@ record ChangesSinceLoss(
                         rows.computeIfAbsent(row.key(), _ -> new ArrayList<>()).add(row);
                     }
                 });
-        return new ChangesSinceLoss(
-                configs, caller, rows, history.gaps().reversed().stream().findFirst());
+        List<HistoryGap> gaps = history.gaps();
+        Optional<HistoryGap> gap =
+                gaps.stream()
+                        .filter(
+                                one ->
+                                        gaps.getLast().endMillis() - one.endMillis()
+                                                < ADVISED.toMillis())
+                        .findFirst();
+        return new ChangesSinceLoss(configs, caller, rows, gap);
     }
 
     /** Returns why the lost text must not replace the stored state, or empty if it may. */
@@ -63,17 +73,16 @@ record ChangesSinceLoss(
                         .filter(row -> holds(row, lostText))
                         .findFirst();
         if (loss.isEmpty()) {
-            // A dump that is loaded slowly also replaces the rows that record its first losses.
-            return lastGap.filter(gap -> newest.changed().atMillis() <= gap.knownMillis())
-                    .isPresent();
+            // A dump that is loaded slowly can erase the row that has recorded the loss.
+            return gap.filter(one -> newest.changed().atMillis() <= one.knownMillis()).isPresent();
         }
         // Somebody may have written to the database before a node recorded the loss.
         return loss.get().equals(newest)
                 && configs.history()
                         .stateMachine()
                         .formal(newest.key())
-                        .filter(now -> now.modified().atMillis() > newest.published().atMillis())
-                        .isEmpty();
+                        .map(now -> now.modified().atMillis() <= newest.published().atMillis())
+                        .orElse(newest.operation() == HistoryRow.Operation.DELETE);
     }
 
     /** The row of an encrypted secret has the md5 of the encrypted text. */

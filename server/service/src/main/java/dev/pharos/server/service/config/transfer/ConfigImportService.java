@@ -339,17 +339,24 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
     }
 
     /**
-     * Returns the reason for each entry that would undo a change since the loss. Such an entry also
-     * excludes the other parts of its skill, prompt, MCP server or agent.
+     * Returns the reason for each entry that would undo a change since the loss. The import then
+     * skips the whole skill, prompt, MCP server or agent.
      */
     private Map<ConfigKey, Phrase> newer(Caller caller, Target target, List<Entry> entries) {
         var changes = ChangesSinceLoss.in(target.namespace(), configs, caller);
+        Map<ConfigKey, String> texts = new TreeMap<>();
+        entries.forEach(entry -> texts.put(key(target, entry), entry.text()));
         Map<ConfigKey, Phrase> reasons = new TreeMap<>();
         for (List<Patch> unit :
                 internal().units(entries.stream().map(entry -> edit(target, entry)).toList())) {
             unit.stream()
                     .filter(edit -> preview(caller, edit).edit().isPresent())
-                    .flatMap(edit -> changes.objection(edit.key(), edit.text().orElse("")).stream())
+                    .flatMap(
+                            edit ->
+                                    changes
+                                            .objection(
+                                                    edit.key(), texts.getOrDefault(edit.key(), ""))
+                                            .stream())
                     .findFirst()
                     .ifPresent(reason -> unit.forEach(edit -> reasons.put(edit.key(), reason)));
         }
