@@ -18,7 +18,9 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
@@ -31,6 +33,7 @@ import org.slf4j.LoggerFactory;
 public final class HoldJob implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HoldJob.class);
     private static final Duration INTERVAL = Duration.ofSeconds(1);
+    private static final Duration CLOSE_WAIT = Duration.ofSeconds(3);
     private static final int NAMED_MAX = 10;
 
     private final NodeRuntime runtime;
@@ -205,8 +208,32 @@ public final class HoldJob implements AutoCloseable {
                 .with("configs", configs);
     }
 
+    /**
+     * Records the newest holds, so that they survive a restart. Blocks for a few seconds at most.
+     */
     @Override
     public void close() {
         timer.close();
+        List<Hold> holds = held.unrecorded().stream().limit(HoldService.BATCH_MAX).toList();
+        List<HoldOwners> owners =
+                held.unrecordedOwners().stream().limit(HoldService.BATCH_MAX).toList();
+        try {
+            if (!holds.isEmpty()) {
+                appendAndWait(new HoldCommand.Add(holds));
+            }
+            if (!owners.isEmpty()) {
+                appendAndWait(new HoldCommand.AddOwners(owners));
+            }
+        } catch (CompletionException e) {
+            LOG.warn("cannot record the newest holds before the stop: {}", e.getMessage());
+        }
+    }
+
+    private void appendAndWait(HoldCommand command) {
+        node.log()
+                .append(command, Deadline.CLIENT)
+                .toCompletableFuture()
+                .orTimeout(CLOSE_WAIT.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
     }
 }
