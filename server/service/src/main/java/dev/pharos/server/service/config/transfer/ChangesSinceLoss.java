@@ -23,7 +23,7 @@ import java.util.Optional;
  * methods block the caller.
  *
  * @param rows the history rows of the main versions, oldest first
- * @param gap the first gap of the last loss, or of a loss that is still reported with it
+ * @param gap the oldest gap that ended less than a day before the newest gap
  */
 record ChangesSinceLoss(
         ConfigService configs,
@@ -56,6 +56,8 @@ record ChangesSinceLoss(
 
     /** Returns why the lost text must not replace the stored state, or empty if it may. */
     Optional<Phrase> objection(ConfigKey key, String lostText) {
+        // Without read permission, a caller could use the answer to check guesses about a content.
+        configs.history().log().access().requireRead(caller, key);
         List<HistoryRow> own = rows.getOrDefault(key, List.of());
         if (own.isEmpty() || isAsTheLossLeftIt(own, lostText)) {
             return Optional.empty();
@@ -76,7 +78,7 @@ record ChangesSinceLoss(
             // A dump that is loaded slowly can erase the row that has recorded the loss.
             return gap.filter(one -> newest.changed().atMillis() <= one.knownMillis()).isPresent();
         }
-        // Somebody may have written to the database before a node recorded the loss.
+        // The stored version may be a newer write from before a node recorded the loss.
         return loss.get().equals(newest)
                 && configs.history()
                         .stateMachine()
