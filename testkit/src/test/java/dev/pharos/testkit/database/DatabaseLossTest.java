@@ -178,6 +178,30 @@ final class DatabaseLossTest {
     }
 
     @Test
+    void writeBackNamesWhatItKeepsWithoutACommonHistory() {
+        first.curl().publishUntilAccepted("g", "a", "served");
+        first.curl().publishUntilAccepted("g", "b", "deleted");
+        first.curl().ask("DELETE", "/v1/cs/configs", "group", "g", "dataId", "b");
+        NacosDatabase.create(server);
+        server.run(
+                "nacos",
+                "INSERT INTO config_info (data_id, group_id, content) VALUES ('b', 'g', 'deleted')");
+        await().until(() -> health(first), seen -> seen.contains("database-replaced"));
+
+        Cli.Result result =
+                Cli.run(
+                        "database",
+                        "write-back",
+                        "--data",
+                        first.folder().resolve("data").toString());
+
+        assertThat(result.status()).as(result.text()).isOne();
+        assertThat(result.text()).contains("the configuration public/g/b").doesNotContain("/g/a");
+        awaitContent(second, "a", "served");
+        awaitContent(second, "b", "deleted");
+    }
+
+    @Test
     void aNodeWithAnOutdatedCopyAdvisesNoImportAfterAWriteBack() {
         first.curl().publishUntilAccepted("g", "a", "outdated");
         awaitContent(second, "a", "outdated");

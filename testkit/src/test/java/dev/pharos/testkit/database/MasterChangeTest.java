@@ -9,6 +9,8 @@ import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.config.ConfigOutcome;
 import dev.pharos.core.config.HistoryGap;
 import dev.pharos.core.config.HistoryRow;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.finding.Findings.Finding;
 import dev.pharos.server.storage.StorageSettings;
 import dev.pharos.server.storage.tables.DatabaseHistoryStore;
@@ -202,7 +204,7 @@ final class MasterChangeTest {
             second.promote();
             awaitHeld(node);
             assertThat(node.text("a") + node.text("b")).isEqualTo("twotwo");
-            assertThat(node.log().recovery().writeBack()).isEqualTo(2);
+            assertThat(node.log().recovery().writeBack().changes()).isEqualTo(2);
             assertThat(second.rows("nacos", "SELECT content FROM config_info"))
                     .containsExactly(List.of("two"), List.of("two"));
             publish(node, "a", "three");
@@ -244,7 +246,7 @@ final class MasterChangeTest {
             first.kill();
             awaitHeld(node);
 
-            assertThat(node.log().recovery().writeBack()).isEqualTo(2);
+            assertThat(node.log().recovery().writeBack().changes()).isEqualTo(2);
 
             assertThat(second.rows("nacos", "SELECT data_id FROM config_info"))
                     .containsExactly(List.of("added"));
@@ -255,6 +257,24 @@ final class MasterChangeTest {
                                 assertThat(gap.knownMillis()).isLessThanOrEqualTo(addedMillis);
                                 assertThat(gap.endMillis()).isGreaterThan(addedMillis);
                             });
+        }
+    }
+
+    @Test
+    void writeBackNamesANamespaceWhoseRemovalMayBeLost() throws Exception {
+        try (StorageNode node = StorageNode.start(settings(NacosDatabase.OPERATOR))) {
+            node.run(new ConfigCommand.CreateNamespace(Namespace.ofId("kept"), "kept", "", 1));
+            node.run(new ConfigCommand.CreateNamespace(Namespace.ofId("gone"), "gone", "", 1));
+            publish(node, "a", "one");
+            awaitCopied("one");
+            second.promote();
+            node.run(new ConfigCommand.RemoveNamespace(Namespace.ofId("gone"), 1));
+            first.kill();
+            awaitHeld(node);
+
+            assertThat(node.log().recovery().writeBack().unexplained())
+                    .map(Phrase::english)
+                    .containsExactly("the namespace gone");
         }
     }
 

@@ -208,7 +208,7 @@ final class ServerChoiceTest {
             pair.awaitCopied();
             first.kill();
             await().until(() -> findings(node), seen -> seen.contains("database-failover-held"));
-            assertThat(node.log().recovery().writeBack()).isZero();
+            assertThat(node.log().recovery().writeBack().changes()).isZero();
             node.publish("a", "two");
         }
         first.restart();
@@ -247,7 +247,7 @@ final class ServerChoiceTest {
                     .hasMessageContaining("REPLICATION CLIENT");
 
             await().until(() -> findings(node), seen -> seen.contains("database-failover-held"));
-            assertThat(node.log().recovery().writeBack()).isZero();
+            assertThat(node.log().recovery().writeBack().changes()).isZero();
             node.publish("a", "two");
         }
         assertThat(second.rows("nacos", CONTENTS)).containsExactly(List.of("two"));
@@ -258,7 +258,7 @@ final class ServerChoiceTest {
         second.kill();
         try (StorageNode node = StorageNode.start(both())) {
             await().until(() -> findings(node), seen -> seen.contains("database-failover-held"));
-            assertThat(node.log().recovery().writeBack()).isZero();
+            assertThat(node.log().recovery().writeBack().changes()).isZero();
             node.awaitWritable();
             node.publish("a", "one");
         }

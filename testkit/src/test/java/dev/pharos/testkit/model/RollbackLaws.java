@@ -246,7 +246,14 @@ final class RollbackLaws {
 
         assertThat(RollbackSteps.plan(api, "canary", time, List.of()).unknown())
                 .map(one -> one.name().dataId())
-                .containsExactly("damaged", store.hasWholeHistory() ? "deleted" : "intact");
+                .isEqualTo(
+                        store.hasWholeHistory()
+                                ? List.of("damaged", "deleted")
+                                : List.of("damaged", "deleted", "intact"));
+        assertThat(
+                        RollbackSteps.plan(api, "canary", RollbackSteps.nextTime(store), List.of())
+                                .unknown())
+                .noneMatch(one -> one.name().dataId().equals("deleted"));
     }
 
     /** A node loads only the newest 50,000 rows. */

@@ -3,6 +3,7 @@ package dev.pharos.core.config;
 import dev.pharos.core.model.BuiltInUsers;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +24,9 @@ public record HistoryGap(long knownMillis, long endMillis) {
     /** No caller can publish under this key, because parentheses are illegal in names. */
     public static final ConfigKey KEY =
             new ConfigKey(new Namespace("(history)"), "(history)", "(gap)");
+
+    /** How long a finding advises the import of the versions that a database has lost. */
+    public static final Duration RECOVERY_PERIOD = Duration.ofDays(1);
 
     private static final ConfigContent CONTENT =
             ConfigContent.of("The history lacks some changes before this entry.", "text", "");
@@ -51,9 +55,9 @@ public record HistoryGap(long knownMillis, long endMillis) {
         return Optional.of(new HistoryGap(known, row.changed().atMillis()));
     }
 
-    /** Returns whether a row describes a change of a configuration, and not a gap. */
+    /** Returns whether a row describes a change of a configuration, and not the history itself. */
     public static boolean isChange(HistoryRow row) {
-        return !row.key().equals(KEY);
+        return !row.key().namespace().equals(KEY.namespace());
     }
 
     /** Returns whether the gap overlaps a period. Both times are inclusive. */

@@ -110,7 +110,7 @@ public record BackupEndpoints(
     }
 
     private HttpResponse writeBack() {
-        int changes = control().writeBack();
+        DatabaseControl.WrittenBack result = control().writeBack();
         try {
             onWrittenBack.run();
         } catch (FaultException e) {
@@ -121,7 +121,10 @@ public record BackupEndpoints(
                             .with("reason", e.phrase()),
                     new Phrase("run `pharos encryption start` when the cluster has a leader"));
         }
-        return Results.object(json -> json.number("changes", changes));
+        return Results.object(
+                json ->
+                        json.number("changes", result.changes())
+                                .phrases("unexplained", result.unexplained()));
     }
 
     private HttpResponse acceptLoss() {

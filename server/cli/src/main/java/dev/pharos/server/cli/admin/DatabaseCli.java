@@ -4,7 +4,9 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.options.NodeCommand;
+import dev.pharos.server.cli.output.ExitCodes;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,19 +33,34 @@ public final class DatabaseCli {
             description =
                     "Write this node's configurations back to the database. Configurations that"
                             + " exist only in the database stay, unless the database has lost their"
-                            + " deletion. Versions that it overwrites stay in the history.")
-    void writeBack(@Mixin NodeCommand command) throws IOException {
-        long changes =
-                decide(command.node(), "write-back")
-                        .object("data")
-                        .map(data -> data.number("changes", 0))
-                        .orElse(0L);
-        command.result(json -> json.number("changes", changes));
+                            + " deletion. Versions that it overwrites stay in the history."
+                            + " Exits with 1 if something stays that a user may have removed.")
+    int writeBack(@Mixin NodeCommand command) throws IOException {
+        JsonObject data =
+                decide(command.node(), "write-back").object("data").orElse(JsonObject.EMPTY);
+        long changes = data.number("changes", 0);
+        List<Phrase> unexplained = data.phrases("unexplained");
+        command.result(
+                json ->
+                        json.number("changes", changes)
+                                .texts(
+                                        "unexplained",
+                                        unexplained.stream().map(Phrase::english).toList()));
         command.line(
                 new Phrase(
                                 "wrote this node's configurations back to the database; changes"
                                         + " written: {count}")
                         .with("count", changes));
+        if (unexplained.isEmpty()) {
+            return 0;
+        }
+        command.note(
+                new Phrase(
+                        "pharos: only the database had the following items, and the nodes now serve"
+                                + " them. They may be new, or the database may have lost their"
+                                + " removal. Remove the items that you do not want:"));
+        unexplained.forEach(one -> command.note(new Phrase("  kept: {item}").with("item", one)));
+        return ExitCodes.NEGATIVE;
     }
 
     @Command(

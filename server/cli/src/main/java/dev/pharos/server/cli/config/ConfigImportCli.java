@@ -116,8 +116,8 @@ final class ConfigImportCli implements Callable<Integer> {
         if (policyName.equals("RECOVER") && preview.count(Action.SKIP) > 0) {
             command.note(
                     new Phrase(
-                            "pharos: the skipped configurations keep their newer versions. Compare"
-                                    + " them with the lost versions in the zip file"));
+                            "pharos: the skipped configurations were changed or deleted after the"
+                                    + " loss. Their lost versions are in the zip file"));
             return Math.max(exit, ExitCodes.NEGATIVE);
         }
         return exit;

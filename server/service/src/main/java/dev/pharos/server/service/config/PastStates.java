@@ -1,8 +1,14 @@
 package dev.pharos.server.service.config;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
+
 import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.config.Configuration;
 import dev.pharos.core.config.HistoryRow;
+import dev.pharos.core.config.HistoryRow.VersionKey;
+import dev.pharos.core.config.VanishedGray;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.service.layout.InternalConfig;
@@ -12,11 +18,13 @@ import dev.pharos.server.state.WholeHistory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Reads from the history which state the configurations of a namespace had at a former time.
@@ -43,6 +51,7 @@ public record PastStates(
      * @param doubt the reason why an earlier change may belong to the rollback too
      * @param undoesEarlierTime whether a clock has dated the first undone change before that time
      * @param grayRows the changes of its gray releases since that time, oldest first
+     * @param vanishedGrays the gray releases that have disappeared from old tables since that time
      */
     public record Past(
             ConfigKey key,
@@ -51,7 +60,8 @@ public record PastStates(
             Optional<InternalConfig> owner,
             Optional<PastState.Unknown> doubt,
             boolean undoesEarlierTime,
-            List<HistoryRow> grayRows) {}
+            List<HistoryRow> grayRows,
+            List<String> vanishedGrays) {}
 
     /**
      * The configurations that exist or have a history, sorted by key.
@@ -75,8 +85,9 @@ public record PastStates(
                 timelines.put(config.key(), new Timeline(cut, Optional.of(config)));
             }
         }
-        stored.withGrays().stream()
-                .map(ConfigView::key)
+        WholeHistory whole = WholeHistory.of(stored);
+        Map<ConfigKey, List<String>> vanished = vanishedGrays(whole, cut);
+        Stream.concat(stored.withGrays().stream().map(ConfigView::key), vanished.keySet().stream())
                 .filter(
                         key ->
                                 only.isEmpty()
@@ -89,7 +100,6 @@ public record PastStates(
                                 .computeIfAbsent(
                                         row.key(), _ -> new Timeline(cut, Optional.empty()))
                                 .add(row);
-        WholeHistory whole = WholeHistory.of(stored);
         if (only.isEmpty()) {
             whole.scan(namespace, add);
         } else {
@@ -107,7 +117,19 @@ public record PastStates(
                                         one.owner(),
                                         one.doubt(stored.lateRows()),
                                         one.undoesEarlierTime(),
-                                        one.grayRows())));
+                                        one.grayRows(),
+                                        vanished.getOrDefault(key, List.of()))));
         return new Found(configs, reach.gap());
+    }
+
+    private Map<ConfigKey, List<String>> vanishedGrays(WholeHistory whole, HistoryCut cut) {
+        List<HistoryRow> rows = new ArrayList<>();
+        whole.scan(VanishedGray.KEY, rows::add);
+        return rows.stream()
+                .filter(row -> !cut.isAfter(row))
+                .flatMap(row -> history.stateMachine().historyRow(row.number()).stream())
+                .flatMap(row -> VanishedGray.named(row).stream())
+                .distinct()
+                .collect(groupingBy(VersionKey::key, mapping(VersionKey::gray, toList())));
     }
 }

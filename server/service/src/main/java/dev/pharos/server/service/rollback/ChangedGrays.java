@@ -44,9 +44,23 @@ record ChangedGrays(ConfigService configs, Caller caller, Optional<String> user)
             new Phrase(
                     "tables older than Nacos 2.5 have no history for gray releases, so check the"
                             + " content of its gray release {gray} yourself");
+    private static final Phrase VANISHED =
+            new Phrase(
+                    "its gray release {gray} has disappeared from the database since that time."
+                            + " The nodes have saved it in the folder set-aside");
 
     /** Returns one reason for each such gray release of a configuration. */
     List<Unknown> of(Past past) {
+        return Stream.concat(runningOrRecorded(past).stream(), vanished(past)).toList();
+    }
+
+    private Stream<Unknown> vanished(Past past) {
+        return past.vanishedGrays().stream()
+                .filter(_ -> user.map(BuiltInUsers.DATABASE::equals).orElse(true))
+                .map(name -> new Unknown(Cause.OLD_TABLES, VANISHED.with("gray", name)));
+    }
+
+    private List<Unknown> runningOrRecorded(Past past) {
         if (past.grayRows().isEmpty()
                 && stored().view(past.key()).filter(one -> !one.grays().isEmpty()).isEmpty()) {
             return List.of();

@@ -1,6 +1,8 @@
 package dev.pharos.server.spi.store;
 
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Phrase;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -25,10 +27,15 @@ public interface DatabaseControl {
     SafeguardStore safeguards();
 
     /**
-     * Writes the configurations that this node serves into the database. Returns the number of
-     * changes.
+     * The result of {@link #writeBack}.
+     *
+     * @param unexplained what only the database had, and has kept. No history shows whether it is
+     *     new, or whether the database has lost its removal.
      */
-    int writeBack();
+    record WrittenBack(int changes, List<Phrase> unexplained) {}
+
+    /** Writes the configurations that this node serves into the database. */
+    WrittenBack writeBack();
 
     /**
      * Makes all nodes serve the configurations that are in the database. Each node saves the

@@ -1,11 +1,11 @@
 package dev.pharos.server.storage.commandlog;
 
+import dev.pharos.core.config.HistoryGap;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -13,8 +13,6 @@ import org.slf4j.LoggerFactory;
 /** Reports changes that a database has lost. Thread-safe. */
 record LostChangesReport(NodeRuntime runtime, Findings findings, Phrase node) {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
-
-    private static final Duration SHOWN = Duration.ofDays(1);
 
     void report(AppliedChanges.Lost lost, List<Path> folders) {
         // Writes the names of the affected configurations only to the log file. The warning for the
@@ -32,7 +30,7 @@ record LostChangesReport(NodeRuntime runtime, Findings findings, Phrase node) {
                                 .at(lost.revisions())
                                 .with("node", node)
                                 .with("folders", names(folders));
-        findings.reportFor(SHOWN, finding, runtime);
+        findings.reportFor(HistoryGap.RECOVERY_PERIOD, finding, runtime);
     }
 
     /**
@@ -46,7 +44,7 @@ record LostChangesReport(NodeRuntime runtime, Findings findings, Phrase node) {
                         .with("count", configs)
                         .with("node", node)
                         .with("folders", names(folders));
-        findings.reportFor(SHOWN, finding, runtime);
+        findings.reportFor(HistoryGap.RECOVERY_PERIOD, finding, runtime);
     }
 
     private static Phrase names(List<Path> folders) {

@@ -11,6 +11,7 @@ import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.config.HistoryRow.Operation;
 import dev.pharos.core.config.HistoryRow.RowWithBody;
 import dev.pharos.core.config.HistoryRow.VersionKey;
+import dev.pharos.core.config.VanishedGray;
 import dev.pharos.core.model.BuiltInUsers;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.server.spi.store.Decryption;
@@ -186,8 +187,8 @@ public record ObservedChanges(List<Change> changes, Optional<HistoryGap> gap, lo
                                                                         stamp.atMillis())
                                                                 .row()),
                                 changes.stream().map(one -> one.row(stamp)))
+                        .flatMap(one -> storable(one, tables).stream())
                         .filter(one -> !recorded.contains(one.row().release()))
-                        .filter(one -> tables.canRecord(one.row()))
                         .toList();
         if (rows.isEmpty()) {
             session.rollback();
@@ -197,5 +198,15 @@ public record ObservedChanges(List<Change> changes, Optional<HistoryGap> gap, lo
         WriteBatch end = new WriteBatch(session.dialect());
         ChangeLog.advance(end, head.revision() + 1);
         end.commit(session);
+    }
+
+    /** Old tables get only the removals of gray releases. A rollback sees the others running. */
+    private static Optional<RowWithBody> storable(RowWithBody change, Tables tables) {
+        if (change.row().gray().isEmpty() || tables.recordsGrays()) {
+            return Optional.of(change);
+        }
+        return Optional.of(change.row())
+                .filter(row -> row.operation() == Operation.DELETE)
+                .map(VanishedGray::row);
     }
 }

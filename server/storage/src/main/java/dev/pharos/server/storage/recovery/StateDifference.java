@@ -14,6 +14,7 @@ import dev.pharos.core.config.HistoryRow.VersionKey;
 import dev.pharos.core.config.NamespaceDefinition;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.store.Decryption;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -141,6 +142,43 @@ record StateDifference(
         return (version, content) ->
                 Optional.ofNullable(lost.get(version))
                         .filter(_ -> known.test(version.key(), content));
+    }
+
+    /**
+     * Names what only the tables have, if no history can show whether its removal was lost.
+     * Namespaces have no history.
+     *
+     * @param recordsGrays whether the history has rows for gray releases
+     */
+    List<Phrase> unexplained(boolean recordsGrays) {
+        Set<Namespace> namespaces =
+                wanted.namespaces().stream()
+                        .map(NamespaceDefinition::namespace)
+                        .collect(Collectors.toSet());
+        List<Phrase> names = new ArrayList<>();
+        for (NamespaceDefinition one : present.namespaces()) {
+            if (!namespaces.contains(one.namespace())) {
+                names.add(new Phrase("the namespace {id}").with("id", one.namespace().id()));
+            }
+        }
+        Map<ConfigKey, ConfigView> views = new HashMap<>();
+        wanted.views().forEach(view -> views.put(view.key(), view));
+        boolean sharesHistory = !commonRows().isEmpty();
+        for (ConfigView there : present.views()) {
+            ConfigView view = views.getOrDefault(there.key(), empty(there.key()));
+            if (!sharesHistory && there.formal().isPresent() && view.formal().isEmpty()) {
+                names.add(new Phrase("the configuration {name}").with("name", there.key()));
+            }
+            for (GrayRelease gray : there.grays()) {
+                if (!(sharesHistory && recordsGrays) && view.gray(gray.rule().name()).isEmpty()) {
+                    names.add(
+                            new Phrase("the gray release {gray} of {name}")
+                                    .with("gray", gray.rule().name())
+                                    .with("name", there.key()));
+                }
+            }
+        }
+        return names;
     }
 
     /** Selects the contents that the wanted history has, in plain text or under any key. */

@@ -50,10 +50,11 @@ public record TableRecovery(
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
     private static final Duration FOLLOWED_WITHIN = Duration.ofSeconds(20);
     private static final Duration POLL = Duration.ofMillis(50);
+    private static final WrittenBack NOTHING = new WrittenBack(0, List.of());
 
-    /** Makes changes within a transaction, and returns the number of changes. */
+    /** Makes changes within a transaction. */
     private interface Rewrite {
-        int write(TableRewriter rewriter) throws SQLException;
+        WrittenBack write(TableRewriter rewriter) throws SQLException;
     }
 
     @Override
@@ -62,32 +63,35 @@ public record TableRecovery(
     }
 
     @Override
-    public int writeBack() {
-        int count = decide(this::writeServed);
+    public WrittenBack writeBack() {
+        WrittenBack result = decide(this::writeServed);
         LOG.warn(
                 "an operator has written this node's copy of the configurations into the database:"
                         + " changes={}",
-                count);
-        return count;
+                result.changes());
+        for (Phrase one : result.unexplained()) {
+            LOG.warn("only the database had {}; check whether a user had removed it", one);
+        }
+        return result;
     }
 
-    private int writeServed(TableRewriter rewriter) throws SQLException {
+    private WrittenBack writeServed(TableRewriter rewriter) throws SQLException {
         StateDifference difference = rewriter.compare(served.get(), false, decryption.get());
         int count = rewriter.write(difference, _ -> Optional.empty());
         // Records the gap here. A reload would miss it, because new rows can look like lost rows.
         if (!difference.wanted().history().isEmpty() && !difference.hasLastChange()) {
             rewriter.recordGap(difference.commonRows());
         }
-        return count;
+        return new WrittenBack(count, difference.unexplained(rewriter.recordsGrays()));
     }
 
     @Override
     public void acceptLoss() {
-        decide(_ -> 0);
+        decide(_ -> NOTHING);
         LOG.warn("an operator has accepted the loss of configurations in the database");
     }
 
-    private synchronized int decide(Rewrite rewrite) {
+    private synchronized WrittenBack decide(Rewrite rewrite) {
         if (!guard.awaitsOperator() && !choice.awaitsOperator()) {
             Phrase inSync =
                     new Phrase(
@@ -116,13 +120,13 @@ public record TableRecovery(
                 // Nothing is lost, so the database keeps its id and its own changes.
                 rewriter.commitFailover(decision.primary());
                 awaitFollowed();
-                return 0;
+                return NOTHING;
             }
-            int count = rewrite.write(rewriter);
+            WrittenBack result = rewrite.write(rewriter);
             rewriter.commit(
                     guard.knownId(), served.get().counters().revision(), decision.primary());
             awaitFollowed();
-            return count;
+            return result;
         } catch (SQLException e) {
             throw connector.unavailable(
                     e,

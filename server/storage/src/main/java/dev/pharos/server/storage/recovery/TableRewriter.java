@@ -115,6 +115,10 @@ final class TableRewriter {
         part.batch().send(session);
     }
 
+    boolean recordsGrays() {
+        return tables.recordsGrays();
+    }
+
     /** Records that the history lacks the changes between its newest row and now. */
     void recordGap(List<HistoryRow> known) throws SQLException {
         tables.record(session, List.of(HistoryGap.after(known.stream(), head.nowMillis()).row()));

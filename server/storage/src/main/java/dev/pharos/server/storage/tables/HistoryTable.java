@@ -328,7 +328,7 @@ public record HistoryTable(TableColumns columns) {
         }
     }
 
-    boolean hasPlaceFor(HistoryRow row) {
+    private boolean hasPlaceFor(HistoryRow row) {
         return row.gray().isEmpty() || recordsGrays();
     }
 

@@ -306,9 +306,9 @@ public final class Tables {
         history.writeAll(session, rows, tenants);
     }
 
-    /** Returns false for a gray release in tables from before Nacos 2.5. */
-    public boolean canRecord(HistoryRow row) {
-        return history.hasPlaceFor(row);
+    /** Returns false for tables from before Nacos 2.5, whose history has no gray releases. */
+    public boolean recordsGrays() {
+        return history.recordsGrays();
     }
 
     /** Returns the releases that have a history row with a higher number. */

@@ -11,7 +11,6 @@ import dev.pharos.server.service.config.ConfigService;
 import dev.pharos.server.service.config.ConfigVersionService;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.state.WholeHistory;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -23,16 +22,14 @@ import java.util.Optional;
  * methods block the caller.
  *
  * @param rows the history rows of the main versions, oldest first
- * @param gap the oldest gap that ended less than a day before the newest gap
+ * @param gap the oldest gap that ended less than {@link HistoryGap#RECOVERY_PERIOD} before the
+ *     newest gap
  */
 record ChangesSinceLoss(
         ConfigService configs,
         Caller caller,
         Map<ConfigKey, List<HistoryRow>> rows,
         Optional<HistoryGap> gap) {
-    /** How long the finding {@code changes-lost} advises the import of a loss. */
-    private static final Duration ADVISED = Duration.ofDays(1);
-
     static ChangesSinceLoss in(Namespace namespace, ConfigService configs, Caller caller) {
         WholeHistory history = WholeHistory.of(configs.history().stateMachine());
         Map<ConfigKey, List<HistoryRow>> rows = new HashMap<>();
@@ -49,7 +46,7 @@ record ChangesSinceLoss(
                         .filter(
                                 one ->
                                         gaps.getLast().endMillis() - one.endMillis()
-                                                < ADVISED.toMillis())
+                                                < HistoryGap.RECOVERY_PERIOD.toMillis())
                         .findFirst();
         return new ChangesSinceLoss(configs, caller, rows, gap);
     }

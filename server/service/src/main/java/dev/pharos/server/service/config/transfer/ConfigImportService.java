@@ -296,7 +296,9 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
         List<ImportStep> steps = new ArrayList<>();
         Set<InternalConfig> differing = differingOwners(caller, target, entries);
         Map<ConfigKey, Phrase> newer =
-                target.policy() == ImportPolicy.RECOVER ? newer(caller, target, entries) : Map.of();
+                target.policy() == ImportPolicy.RECOVER
+                        ? changedSinceLoss(caller, target, entries)
+                        : Map.of();
         boolean isAborted = false;
         for (Entry entry : entries) {
             ConfigKey key = key(target, entry);
@@ -342,7 +344,8 @@ public record ConfigImportService(ConfigService configs, NamespaceService namesp
      * Returns the reason for each entry that would undo a change since the loss. The import then
      * skips the whole skill, prompt, MCP server or agent.
      */
-    private Map<ConfigKey, Phrase> newer(Caller caller, Target target, List<Entry> entries) {
+    private Map<ConfigKey, Phrase> changedSinceLoss(
+            Caller caller, Target target, List<Entry> entries) {
         var changes = ChangesSinceLoss.in(target.namespace(), configs, caller);
         Map<ConfigKey, String> texts = new TreeMap<>();
         entries.forEach(entry -> texts.put(key(target, entry), entry.text()));
