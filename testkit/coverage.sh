@@ -14,6 +14,7 @@ core *.RetentionRule,*.contact.Evidence *.RetentionRuleTest,*.ExpiryCheckTest
 core *.hold.Hold,*.hold.HoldView,*.hold.HoldState *.HoldStateTest
 storage *.FailoverRule *.FailoverRuleTest
 api *.AccessTable *.AccessRowsTest
+service *.config.Timeline *.TimelineTest,*.PastStatesTest
 service *.config.Rollback *.RollbackFieldsTest
 support *.WaitRule *.WaitRuleTest
 '

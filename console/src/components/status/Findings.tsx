@@ -23,12 +23,11 @@ const RECOVERABLE = ['configs-held', 'accounts-missing'];
 const REFUSING = ['clients-refused', 'accounts-missing'];
 
 type Texts = Finding['zh'];
-type OlderTexts = Pick<Texts, 'place' | 'cause' | 'remedy'> & Partial<Texts>;
 
-/** Returns the texts of a finding in a language. Behind a proxy, an older node may omit some texts. */
-export function textOf(finding: OlderTexts, language: Language) {
+/** Returns the texts of a finding in a language. */
+export function textOf(finding: Texts, language: Language) {
   const texts = { ...finding, ...(memberOf(finding, language) as Partial<Texts> | undefined) };
-  const { place, cause, remedy, summary = cause, action = remedy, details = [] } = texts;
+  const { place, summary, action, details } = texts;
   return { place, summary: withLocalTimes(summary), action, details };
 }
 

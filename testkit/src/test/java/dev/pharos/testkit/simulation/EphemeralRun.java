@@ -72,7 +72,7 @@ final class EphemeralRun {
     private final Optional<Random> losses;
     private final List<Sent> onTheWay = new ArrayList<>();
     private final List<SimClient> clients = new ArrayList<>();
-    private final Map<SimNode, List<Sightings>> sightings = new HashMap<>();
+    private final Map<SimNode, List<ShownInstances>> shownInstances = new HashMap<>();
     private final List<String> history = new ArrayList<>();
     private boolean quiet;
     private boolean still;
@@ -201,7 +201,8 @@ final class EphemeralRun {
     /** Checks that a node may tell a client with heartbeats to register again. */
     void unknown(SimClient client, SimNode at) {
         boolean instances =
-                sightings(at).stream().anyMatch(seen -> seen.client == client && seen.wasPresent());
+                shownInstances(at).stream()
+                        .anyMatch(seen -> seen.client == client && seen.wasPresent());
         boolean stays = faults == Faults.CUTS && client.faithful;
         assertThat(instances && (faults == Faults.KILLS || stays))
                 .as("%s is unknown at %s at %s ms", client.ip, at.id, time.millis())
@@ -342,12 +343,13 @@ final class EphemeralRun {
         time.after(POLL, this::poll);
     }
 
-    private List<Sightings> sightings(SimNode node) {
-        return sightings.computeIfAbsent(node, _ -> clients.stream().map(Sightings::new).toList());
+    private List<ShownInstances> shownInstances(SimNode node) {
+        return shownInstances.computeIfAbsent(
+                node, _ -> clients.stream().map(ShownInstances::new).toList());
     }
 
     private void look(SimNode node) {
-        List<Sightings> all = sightings(node);
+        List<ShownInstances> all = shownInstances(node);
         for (int service = 0; service < SERVICES; service++) {
             // Clients take the services in turn.
             List<Instance> instances = node.instances(clients.get(service).name);
@@ -358,7 +360,7 @@ final class EphemeralRun {
         }
     }
 
-    private void check(SimNode node, Sightings seen) {
+    private void check(SimNode node, ShownInstances seen) {
         SimClient client = seen.client;
         switch (client.wanted()) {
             case OUT -> {

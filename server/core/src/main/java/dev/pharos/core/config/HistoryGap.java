@@ -25,7 +25,7 @@ public record HistoryGap(long knownMillis, long endMillis) {
     public static final ConfigKey KEY =
             new ConfigKey(new Namespace("(history)"), "(history)", "(gap)");
 
-    /** How long a finding advises the import of the versions that a database has lost. */
+    /** How long the finding {@code changes-lost} is shown. */
     public static final Duration RECOVERY_PERIOD = Duration.ofDays(1);
 
     private static final ConfigContent CONTENT =
@@ -55,7 +55,9 @@ public record HistoryGap(long knownMillis, long endMillis) {
         return Optional.of(new HistoryGap(known, row.changed().atMillis()));
     }
 
-    /** Returns whether a row describes a change of a configuration, and not the history itself. */
+    /**
+     * Returns whether a row describes a change of a configuration, and is no marker such as a gap.
+     */
     public static boolean isChange(HistoryRow row) {
         return !row.key().namespace().equals(KEY.namespace());
     }

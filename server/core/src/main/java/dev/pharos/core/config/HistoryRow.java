@@ -177,7 +177,7 @@ public record HistoryRow(
         return mine.equals(others) ? others : mine;
     }
 
-    public VersionKey release() {
+    public VersionKey versionKey() {
         return new VersionKey(key, grayName());
     }
 

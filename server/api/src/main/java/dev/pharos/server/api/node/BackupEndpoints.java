@@ -119,7 +119,8 @@ public record BackupEndpoints(
                                     "the configurations were written back, but the history may"
                                             + " contain secrets in clear text: {reason}")
                             .with("reason", e.phrase()),
-                    new Phrase("run `pharos encryption start` when the cluster has a leader"));
+                    new Phrase(
+                            "run `pharos encryption start` when the cluster has a leader. Also check the items that the node's log names with \"only the database had\""));
         }
         return Results.object(
                 json ->

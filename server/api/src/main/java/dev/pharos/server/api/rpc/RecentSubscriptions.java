@@ -33,7 +33,10 @@ final class RecentSubscriptions {
         this.connection = connection;
     }
 
-    /** Records the list in the response to a subscription, unless a recent response is known. */
+    /**
+     * Records the list in the response to a subscription. If the client subscribes again within
+     * {@link #TIME}, the first response counts.
+     */
     void answered(Object subscription, ServiceView view) {
         Response response = new Response(view);
         if (responses.size() >= ConnectedClient.SUBSCRIPTIONS_MAX

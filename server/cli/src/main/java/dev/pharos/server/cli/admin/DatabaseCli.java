@@ -34,7 +34,7 @@ public final class DatabaseCli {
                     "Write this node's configurations back to the database. Configurations that"
                             + " exist only in the database stay, unless the database has lost their"
                             + " deletion. Versions that it overwrites stay in the history."
-                            + " Exits with 1 if something stays that a user may have removed.")
+                            + " Exits with 1 if it keeps an item that a user may have removed.")
     int writeBack(@Mixin NodeCommand command) throws IOException {
         JsonObject data =
                 decide(command.node(), "write-back").object("data").orElse(JsonObject.EMPTY);

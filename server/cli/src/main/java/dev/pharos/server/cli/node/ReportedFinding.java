@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A finding in the JSON form that nodes report. Older nodes omit some fields. */
+/** A finding in the JSON form that nodes report. */
 record ReportedFinding(JsonObject json) {
     private static final Phrase FIRST_LINE = new Phrase("{name} ({place}): {summary}");
     private static final Phrase URGENT = new Phrase("  URGENT");
@@ -129,14 +129,14 @@ record ReportedFinding(JsonObject json) {
         Phrase first =
                 FIRST_LINE
                         .with("name", name())
-                        .with("place", text("place", "place"))
-                        .with("summary", text("summary", "cause").map(Words::withLocalTimes));
+                        .with("place", text("place"))
+                        .with("summary", text("summary").map(Words::withLocalTimes));
         if (isConsequence()) {
             return List.of(RELATED.plus(first).plus(group.size() > 1 ? seen : Phrase.EMPTY));
         }
         List<Phrase> lines = new ArrayList<>();
         lines.add(label.plus(first).plus(json.flag("urgent", false) ? URGENT : Phrase.EMPTY));
-        lines.add(REMEDY.plus(text("action", "remedy")));
+        lines.add(REMEDY.plus(text("action")));
         IntStream.range(0, json.texts("details").size())
                 .mapToObj(i -> Phrase.computed(language -> texts(language).texts("details").get(i)))
                 .forEach(detail -> lines.add(DETAILS.plus(detail)));
@@ -144,7 +144,7 @@ record ReportedFinding(JsonObject json) {
         List<Phrase> elsewhere =
                 group.stream()
                         .filter(one -> places.add(one.json.text("place", "")))
-                        .map(one -> one.text("place", "place"))
+                        .map(one -> one.text("place"))
                         .toList();
         if (!elsewhere.isEmpty()) {
             lines.add(ALSO.plus(Phrase.list(elsewhere)));
@@ -159,8 +159,7 @@ record ReportedFinding(JsonObject json) {
         return lines;
     }
 
-    private Phrase text(String field, String olderField) {
-        String name = json.has(field) ? field : olderField;
+    private Phrase text(String name) {
         String english = json.text(name, "");
         return Phrase.computed(language -> texts(language).text(name, english));
     }

@@ -140,8 +140,7 @@ public final class StatusCli implements Callable<Integer> {
      */
     private static Optional<JsonObject> refusal(NodeClient node) throws IOException {
         NodeClient.Response response = node.find("/actuator/health/durable", Map.of());
-        if (response.isSuccess() || response.status() == HttpURLConnection.HTTP_NOT_FOUND) {
-            // A 404 comes from an older version of Pharos that does not have this endpoint.
+        if (response.isSuccess()) {
             return Optional.empty();
         }
         return Json.parse(response.body()).object("details");

@@ -9,6 +9,7 @@ import dev.pharos.core.config.Configuration;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.config.HistoryRow.VersionKey;
 import dev.pharos.core.config.VanishedGray;
+import dev.pharos.core.model.BuiltInUsers;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.service.layout.InternalConfig;
@@ -61,7 +62,12 @@ public record PastStates(
             Optional<PastState.Unknown> doubt,
             boolean undoesEarlierTime,
             List<HistoryRow> grayRows,
-            List<String> vanishedGrays) {}
+            List<String> vanishedGrays) {
+        public boolean hasGrayChangedBy(String user) {
+            return grayRows.stream().anyMatch(row -> row.changed().author().user().equals(user))
+                    || (user.equals(BuiltInUsers.DATABASE) && !vanishedGrays.isEmpty());
+        }
+    }
 
     /**
      * The configurations that exist or have a history, sorted by key.
@@ -112,10 +118,10 @@ public record PastStates(
                         configs.add(
                                 new Past(
                                         key,
-                                        one.state(reach, stored.lateRows()),
+                                        one.state(reach, stored.lateRows()::latestMillis),
                                         one.users(),
                                         one.owner(),
-                                        one.doubt(stored.lateRows()),
+                                        one.doubt(stored.lateRows()::latestMillis),
                                         one.undoesEarlierTime(),
                                         one.grayRows(),
                                         vanished.getOrDefault(key, List.of()))));

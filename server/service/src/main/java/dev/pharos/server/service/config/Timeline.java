@@ -9,12 +9,12 @@ import dev.pharos.server.service.config.PastState.Cause;
 import dev.pharos.server.service.config.PastState.Unknown;
 import dev.pharos.server.service.layout.InternalConfig;
 import dev.pharos.server.state.HistoryCut;
-import dev.pharos.server.state.LateRows;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.ToLongFunction;
 
 /**
  * Finds the state of one configuration at a cut in the history. It reads the history rows one by
@@ -89,10 +89,14 @@ final class Timeline {
                 .or(() -> current.flatMap(InternalConfig::of));
     }
 
-    /** Returns a doubt if the last change before the cut may have happened after the given time. */
-    Optional<Unknown> doubt(LateRows late) {
+    /**
+     * Returns a doubt if the last change before the cut may have happened after the given time.
+     *
+     * @param latestMillis returns the time of a row, or the time of its arrival if that is later
+     */
+    Optional<Unknown> doubt(ToLongFunction<HistoryRow> latestMillis) {
         return lastBefore
-                .filter(row -> cut.isByTime() && late.latestMillis(row) >= cut.millis())
+                .filter(row -> cut.isByTime() && latestMillis.applyAsLong(row) >= cut.millis())
                 .map(
                         row ->
                                 new Unknown(
@@ -122,9 +126,9 @@ final class Timeline {
      * Returns a reason if the first undone change may be older than the time. Either its clock was
      * slow, or the selected row comes from a fast clock. Only a late arrival proves a slow clock.
      */
-    private Optional<Unknown> clockConflict(LateRows late) {
+    private Optional<Unknown> clockConflict(ToLongFunction<HistoryRow> latestMillis) {
         return firstSince
-                .filter(row -> undoesEarlierTime() && late.latestMillis(row) < cut.millis())
+                .filter(row -> undoesEarlierTime() && latestMillis.applyAsLong(row) < cut.millis())
                 .map(
                         _ ->
                                 new Unknown(
@@ -153,11 +157,11 @@ final class Timeline {
                 .map(row -> new Unknown(Cause.DATA_LOSS, reason.with("entry", row.number())));
     }
 
-    PastState state(HistoryReach reach, LateRows late) {
+    PastState state(HistoryReach reach, ToLongFunction<HistoryRow> latestMillis) {
         Optional<Unknown> unknown =
                 recovered()
                         .or(reach::unknown)
-                        .or(() -> clockConflict(late))
+                        .or(() -> clockConflict(latestMillis))
                         .or(
                                 () ->
                                         firstSince

@@ -43,11 +43,11 @@ record ChangedGrays(ConfigService configs, Caller caller, Optional<String> user)
     private static final Phrase UNRECORDED =
             new Phrase(
                     "tables older than Nacos 2.5 have no history for gray releases, so check the"
-                            + " content of its gray release {gray} yourself");
+                            + " content of the gray release {gray} yourself");
     private static final Phrase VANISHED =
             new Phrase(
                     "its gray release {gray} has disappeared from the database since that time."
-                            + " The nodes have saved it in the folder set-aside");
+                            + " The nodes have saved it in data/set-aside");
 
     /** Returns one reason for each such gray release of a configuration. */
     List<Unknown> of(Past past) {

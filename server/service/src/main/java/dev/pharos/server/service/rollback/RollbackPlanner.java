@@ -292,8 +292,7 @@ public record RollbackPlanner(PastStates states, ChangePlanner planner, Approved
         boolean hasChangedGray =
                 known.stream()
                         .filter(past -> selection.hasName(past.key()))
-                        .flatMap(past -> past.grayRows().stream())
-                        .anyMatch(row -> row.changed().author().user().equals(user));
+                        .anyMatch(past -> past.hasGrayChangedBy(user));
         if (!hasChangedGray && known.stream().noneMatch(selection::selects)) {
             throw FaultException.failedPrecondition(
                     Fault.Topic.EMPTY_SELECTION,

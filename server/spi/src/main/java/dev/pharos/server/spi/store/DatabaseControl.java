@@ -29,8 +29,8 @@ public interface DatabaseControl {
     /**
      * The result of {@link #writeBack}.
      *
-     * @param unexplained what only the database had, and has kept. No history shows whether it is
-     *     new, or whether the database has lost its removal.
+     * @param unexplained the items that existed only in the database, and were kept. No history
+     *     shows whether they are new, or whether the database has lost their removal.
      */
     record WrittenBack(int changes, List<Phrase> unexplained) {}
 

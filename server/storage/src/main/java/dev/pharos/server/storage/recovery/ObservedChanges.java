@@ -101,7 +101,7 @@ public record ObservedChanges(List<Change> changes, Optional<HistoryGap> gap, lo
                                 row ->
                                         row.number()
                                                 >= newestKnown.getOrDefault(row.key(), oldestKnown))
-                        .map(HistoryRow::release)
+                        .map(HistoryRow::versionKey)
                         .collect(Collectors.toSet());
         Set<VersionKey> lost = versions(replaced).keySet();
         Map<VersionKey, Version> left = versions(tables.views());
@@ -187,8 +187,8 @@ public record ObservedChanges(List<Change> changes, Optional<HistoryGap> gap, lo
                                                                         stamp.atMillis())
                                                                 .row()),
                                 changes.stream().map(one -> one.row(stamp)))
+                        .filter(one -> !recorded.contains(one.row().versionKey()))
                         .flatMap(one -> storable(one, tables).stream())
-                        .filter(one -> !recorded.contains(one.row().release()))
                         .toList();
         if (rows.isEmpty()) {
             session.rollback();
@@ -200,7 +200,10 @@ public record ObservedChanges(List<Change> changes, Optional<HistoryGap> gap, lo
         end.commit(session);
     }
 
-    /** Old tables get only the removals of gray releases. A rollback sees the others running. */
+    /**
+     * In old tables, only the removal of a gray release needs a row, because a rollback reports
+     * every running gray release. Each node may write that row.
+     */
     private static Optional<RowWithBody> storable(RowWithBody change, Tables tables) {
         if (change.row().gray().isEmpty() || tables.recordsGrays()) {
             return Optional.of(change);

@@ -135,7 +135,7 @@ record StateDifference(
                 commonRows().stream().mapToLong(HistoryRow::number).max().orElse(Long.MAX_VALUE);
         for (HistoryRow row : wanted.history()) {
             if (row.number() > lastCommon && row.operation() == HistoryRow.Operation.DELETE) {
-                lost.put(row.release(), row.changed().author());
+                lost.put(row.versionKey(), row.changed().author());
             }
         }
         BiPredicate<ConfigKey, ConfigContent> known = knownContents();
@@ -145,7 +145,7 @@ record StateDifference(
     }
 
     /**
-     * Names what only the tables have, if no history can show whether its removal was lost.
+     * Lists the items that exist only in the tables, and whose removal may have been lost.
      * Namespaces have no history.
      *
      * @param recordsGrays whether the history has rows for gray releases

@@ -147,7 +147,7 @@ public record HistoryTable(TableColumns columns) {
     /** Returns the releases that have a row with a higher number. */
     Set<VersionKey> changedAfter(Session session, long number) throws SQLException {
         Set<VersionKey> releases = new HashSet<>();
-        scan(session, "nid > ?", _ -> true, row -> releases.add(row.release()), number);
+        scan(session, "nid > ?", _ -> true, row -> releases.add(row.versionKey()), number);
         return releases;
     }
 

@@ -22,8 +22,8 @@ import java.util.Optional;
  * methods block the caller.
  *
  * @param rows the history rows of the main versions, oldest first
- * @param gap the oldest gap that ended less than {@link HistoryGap#RECOVERY_PERIOD} before the
- *     newest gap
+ * @param gap the first gap of the recent loss. Gaps within {@link HistoryGap#RECOVERY_PERIOD} count
+ *     as one loss.
  */
 record ChangesSinceLoss(
         ConfigService configs,
@@ -75,12 +75,16 @@ record ChangesSinceLoss(
             // A dump that is loaded slowly can erase the row that has recorded the loss.
             return gap.filter(one -> newest.changed().atMillis() <= one.knownMillis()).isPresent();
         }
-        // The stored version may be a newer write from before a node recorded the loss.
+        // Somebody may have written between the loss and its row. Such a write has its own row.
         return loss.get().equals(newest)
                 && configs.history()
                         .stateMachine()
                         .formal(newest.key())
-                        .map(now -> now.modified().atMillis() <= newest.published().atMillis())
+                        .map(
+                                now ->
+                                        own.size() == 1
+                                                || now.modified().atMillis()
+                                                        <= newest.published().atMillis())
                         .orElse(newest.operation() == HistoryRow.Operation.DELETE);
     }
 

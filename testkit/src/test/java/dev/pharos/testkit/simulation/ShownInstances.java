@@ -8,14 +8,14 @@ import java.util.List;
  * Instances of one client that one process of a node shows, and the registrations that it has shown
  * so far. A simulation asks millions of times, so a list of instances is searched only once.
  */
-final class Sightings {
+final class ShownInstances {
     final SimClient client;
     private final BitSet present = new BitSet();
     private final BitSet gone = new BitSet();
     private List<Instance> searched = List.of();
     private List<Instance> shown = List.of();
 
-    Sightings(SimClient client) {
+    ShownInstances(SimClient client) {
         this.client = client;
     }
 
