@@ -178,6 +178,26 @@ final class DatabaseLossTest {
     }
 
     @Test
+    void aStoppedNodeReportsALossAlthoughItsRevisionIsUsedAgain() {
+        assumeTrue(kind == DatabaseKind.MYSQL, "the test follows the steps of mysqldump");
+        first.curl().publishUntilAccepted("g", "a", "old");
+        TableDump dump = TableDump.take(server, "dump");
+        second.stop();
+        first.curl().publishUntilAccepted("g", "a", "lost");
+        first.stop();
+        dump.load(_ -> {});
+        second.restart();
+        second.curl().publishUntilAccepted("g", "b", "1");
+        second.curl().publishUntilAccepted("g", "b", "2");
+
+        first.restart();
+
+        awaitContent(first, "a", "old");
+        importAsPrinted(FindingKind.CHANGES_LOST, 0);
+        awaitContent(second, "a", "lost");
+    }
+
+    @Test
     void writeBackNamesWhatItKeepsWithoutACommonHistory() {
         first.curl().publishUntilAccepted("g", "a", "served");
         first.curl().publishUntilAccepted("g", "b", "deleted");

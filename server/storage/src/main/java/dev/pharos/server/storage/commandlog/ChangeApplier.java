@@ -21,6 +21,7 @@ import dev.pharos.server.storage.dialect.SqlErrors;
 import dev.pharos.server.storage.recovery.ContentPool;
 import dev.pharos.server.storage.recovery.ObservedChanges;
 import dev.pharos.server.storage.recovery.ReloadGuard;
+import dev.pharos.server.storage.recovery.RowIdentity;
 import dev.pharos.server.storage.tables.Tables;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -342,11 +343,8 @@ public final class ChangeApplier {
         boolean isDecided = identity.succeeds(guard.knownId());
         Optional<AppliedChanges.Lost> lost =
                 guard.isKnown(identity.id()) && !isDecided
-                        ? lost(session, served)
+                        ? lost(session, served, state)
                         : Optional.empty();
-        if (lost.isPresent()) {
-            beforeGoingBack.check(session);
-        }
         boolean isOther = !guard.isKnown(identity.id());
         int dropped = guard.admit(served, state, identity, lost.isPresent());
         lost.ifPresent(one -> lostChanges.report(one, guard.foldersOfLoss(one.first())));
@@ -439,14 +437,26 @@ public final class ChangeApplier {
         afterLoad = task;
     }
 
-    /** Returns the changes that this node has served but that the database no longer has. */
-    private Optional<AppliedChanges.Lost> lost(Session session, ConfigState.Snapshot served)
+    /**
+     * Returns the changes that this node has served but that the database no longer has. Throws if
+     * the node must not go back to an earlier revision.
+     */
+    private Optional<AppliedChanges.Lost> lost(
+            Session session, ConfigState.Snapshot served, ConfigState.Snapshot loaded)
             throws SQLException {
         long revision = served.counters().revision();
         ChangeLog.Position now = ChangeLog.check(session, revision).position();
-        return now.revision() < revision || isLost(session, now)
-                ? recent.lost(session, revision, now.revision())
-                : Optional.empty();
+        Optional<AppliedChanges.Lost> lost =
+                now.revision() < revision || isLost(session, now)
+                        ? recent.lost(session, revision, now.revision())
+                        : Optional.empty();
+        if (lost.isPresent()) {
+            beforeGoingBack.check(session);
+            return lost;
+        }
+        // The copy on the disk has no operation ids, and other nodes may have reused its revision.
+        return copy.filter(_ -> RowIdentity.hasOnlyOlderRows(loaded, served))
+                .map(_ -> new AppliedChanges.Lost(revision, revision, List.of()));
     }
 
     /**

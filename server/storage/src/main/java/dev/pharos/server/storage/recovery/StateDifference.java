@@ -192,17 +192,12 @@ record StateDifference(
 
     /** Returns whether the tables have the newest history row of the wanted state. */
     boolean hasLastChange() {
-        long last = wanted.history().stream().mapToLong(HistoryRow::number).max().orElse(0);
-        return commonRows().stream().anyMatch(row -> row.number() == last);
+        return RowIdentity.hasNewest(commonRows(), wanted);
     }
 
     /** Returns the history rows that both the tables and the wanted state have. */
     List<HistoryRow> commonRows() {
-        Set<RowIdentity> known =
-                wanted.history().stream().map(RowIdentity::of).collect(Collectors.toSet());
-        return present.history().stream()
-                .filter(row -> known.contains(RowIdentity.of(row)))
-                .toList();
+        return RowIdentity.common(present, wanted);
     }
 
     private static boolean isSame(Configuration one, Configuration other) {
