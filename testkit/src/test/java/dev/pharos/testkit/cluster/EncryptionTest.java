@@ -202,6 +202,52 @@ final class EncryptionTest {
     }
 
     @Test
+    void theAdvisedImportRecoversLostSecrets() throws IOException {
+        Path keys = Files.writeString(folder.resolve("keys"), KeyFile.newKey());
+        try (DatabaseServer database = DatabaseKind.MYSQL.start(folder.resolve("db"))) {
+            NacosDatabase.create(database);
+            try (NodeProcess node =
+                            NodeProcess.start(
+                                    folder.resolve("node"),
+                                    flags(keys, NacosDatabase.flags(database)));
+                    Curl curl = new Curl(node.address())) {
+                curl.publishUntilAccepted("g", "cipher-changed", SECRET + "-old");
+                convert(curl, "PUT");
+                TableDump dump = TableDump.take(database, "dump");
+                curl.publishUntilAccepted("g", "cipher-changed", SECRET + "-c");
+                curl.publishUntilAccepted("g", "cipher-added", SECRET + "-a");
+                node.stop();
+                dump.load(_ -> {});
+                node.restart();
+                PrintedRemedy remedy = PrintedRemedy.await(FindingKind.CHANGES_LOST, node);
+                String zip;
+                try (Stream<Path> files = Files.walk(node.folder().resolve("data/set-aside"))) {
+                    zip =
+                            files.filter(file -> file.endsWith("public.zip"))
+                                    .findAny()
+                                    .orElseThrow()
+                                    .toString();
+                }
+
+                Cli.Result recovered = remedy.attempt("config import", zip, "public");
+
+                assertThat(recovered.status()).as(recovered.text()).isZero();
+                assertThat(curl.read("g", "cipher-changed")).isEqualTo(SECRET + "-c");
+                assertThat(curl.read("g", "cipher-added")).isEqualTo(SECRET + "-a");
+                assertThat(tablesWithSecret(database)).isEmpty();
+
+                curl.ask("DELETE", CONFIGS, "group", "g", "dataId", "cipher-added");
+                NacosDatabase.create(database);
+                PrintedRemedy.await(FindingKind.DATABASE_REPLACED, node).run("database write-back");
+
+                assertThat(remedy.attempt("config import", zip, "public").text())
+                        .contains("the whole history was lost");
+                assertThat(curl.tryRead("g", "cipher-added").statusCode()).isEqualTo(404);
+            }
+        }
+    }
+
+    @Test
     @Tag("all")
     void convertsInAClusterWhoseLeaderIsKilled() throws IOException {
         List<Path> keys = new ArrayList<>();

@@ -8,7 +8,6 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.service.config.ConfigService;
-import dev.pharos.server.service.config.ConfigVersionService;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.state.WholeHistory;
 import java.util.ArrayList;
@@ -16,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Tells whether a configuration has changed since the database lost one of its versions. The
@@ -30,6 +30,11 @@ record ChangesSinceLoss(
         Caller caller,
         Map<ConfigKey, List<HistoryRow>> rows,
         Optional<HistoryGap> gap) {
+    private static final Phrase NO_HISTORY =
+            new Phrase(
+                    "the whole history was lost, so it cannot show whether this configuration was"
+                            + " deleted later. To import it anyway, use --policy skip or --policy overwrite");
+
     static ChangesSinceLoss in(Namespace namespace, ConfigService configs, Caller caller) {
         WholeHistory history = WholeHistory.of(configs.history().stateMachine());
         Map<ConfigKey, List<HistoryRow>> rows = new HashMap<>();
@@ -56,7 +61,10 @@ record ChangesSinceLoss(
         // Without read permission, a caller could use the answer to check guesses about a content.
         configs.history().log().access().requireRead(caller, key);
         List<HistoryRow> own = rows.getOrDefault(key, List.of());
-        if (own.isEmpty() || isAsTheLossLeftIt(own, lostText)) {
+        if (own.isEmpty()) {
+            return gap.filter(one -> one.knownMillis() == 0).map(_ -> NO_HISTORY);
+        }
+        if (isAsTheLossLeftIt(own, lostText)) {
             return Optional.empty();
         }
         return Optional.of(
@@ -66,10 +74,16 @@ record ChangesSinceLoss(
 
     private boolean isAsTheLossLeftIt(List<HistoryRow> own, String lostText) {
         HistoryRow newest = own.getLast();
+        // A secret has another md5 under each key, in the file and in the history.
+        Set<String> md5s =
+                configs.history()
+                        .stateMachine()
+                        .decryption()
+                        .storedMd5s(newest.key(), ConfigContent.of(lostText, "", ""));
         Optional<HistoryRow> loss =
                 own.reversed().stream()
                         .filter(row -> row.changed().author().user().equals(BuiltInUsers.DATABASE))
-                        .filter(row -> holds(row, lostText))
+                        .filter(row -> md5s.contains(row.md5()))
                         .findFirst();
         if (loss.isEmpty()) {
             // A dump that is loaded slowly can erase the row that has recorded the loss.
@@ -86,14 +100,5 @@ record ChangesSinceLoss(
                                                 || now.modified().atMillis()
                                                         <= newest.published().atMillis())
                         .orElse(newest.operation() == HistoryRow.Operation.DELETE);
-    }
-
-    /** The row of an encrypted secret has the md5 of the encrypted text. */
-    private boolean holds(HistoryRow row, String text) {
-        if (!row.key().isCipher()) {
-            return row.md5().equals(ConfigContent.of(text, "", "").md5());
-        }
-        var versions = new ConfigVersionService(configs);
-        return versions.version(caller, row.key(), row.number()).content().text().equals(text);
     }
 }
