@@ -205,7 +205,8 @@ final class DatabaseLossTest {
         NacosDatabase.create(server);
         server.run(
                 "nacos",
-                "INSERT INTO config_info (data_id, group_id, content) VALUES ('b', 'g', 'deleted')");
+                "INSERT INTO config_info (data_id, group_id, content)"
+                        + " VALUES ('b', 'g', 'deleted')");
         await().until(() -> health(first), seen -> seen.contains("database-replaced"));
 
         Cli.Result result =

@@ -120,7 +120,9 @@ public record BackupEndpoints(
                                             + " contain secrets in clear text: {reason}")
                             .with("reason", e.phrase()),
                     new Phrase(
-                            "run `pharos encryption start` when the cluster has a leader. Also check the items that the node's log names with \"only the database had\""));
+                            "run `pharos encryption start` when the cluster has a leader. Also"
+                                    + " check the items that the node's log names with"
+                                    + " \"only the database had\""));
         }
         return Results.object(
                 json ->

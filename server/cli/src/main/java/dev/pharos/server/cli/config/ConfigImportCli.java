@@ -116,8 +116,8 @@ final class ConfigImportCli implements Callable<Integer> {
         if (policyName.equals("RECOVER") && preview.count(Action.SKIP) > 0) {
             command.note(
                     new Phrase(
-                            "pharos: the skipped configurations may have been changed or deleted after the"
-                                    + " loss. Their lost versions are in the zip file"));
+                            "pharos: the skipped configurations may have been changed or deleted"
+                                    + " after the loss. Their lost versions are in the zip file"));
             return Math.max(exit, ExitCodes.NEGATIVE);
         }
         return exit;

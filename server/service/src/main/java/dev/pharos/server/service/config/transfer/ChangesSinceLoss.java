@@ -33,7 +33,8 @@ record ChangesSinceLoss(
     private static final Phrase NO_HISTORY =
             new Phrase(
                     "the whole history was lost, so it cannot show whether this configuration was"
-                            + " deleted later. To import it anyway, use --policy skip or --policy overwrite");
+                            + " deleted later. To import it anyway, use --policy skip or"
+                            + " --policy overwrite");
 
     static ChangesSinceLoss in(Namespace namespace, ConfigService configs, Caller caller) {
         WholeHistory history = WholeHistory.of(configs.history().stateMachine());
