@@ -101,6 +101,8 @@ final class FaultRun implements AutoCloseable {
             Providers.Replacement replacement = providers.replaceDead(settling);
             deaths = replacement.deaths();
             found.addAll(replacement.violations());
+        } else {
+            found.addAll(providers.awaitLists(settling));
         }
         if (!earlier.isEmpty()) {
             Writers any = earlier.get(random.nextInt(earlier.size()));

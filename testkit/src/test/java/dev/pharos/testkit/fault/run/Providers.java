@@ -103,7 +103,8 @@ final class Providers implements AutoCloseable {
         return services.stream().flatMap(one -> one.undecidedNodes(since).stream()).toList();
     }
 
-    private List<Promise.Violation> awaitLists(Duration settling) {
+    /** Returns the nodes and consumers whose lists do not become right in time. */
+    List<Promise.Violation> awaitLists(Duration settling) {
         List<Promise.Violation> found =
                 Loops.awaitNone(
                         settling.plus(CONSUMERS_POLL),
