@@ -32,9 +32,8 @@ record ChangesSinceLoss(
         Optional<HistoryGap> gap) {
     private static final Phrase NO_HISTORY =
             new Phrase(
-                    "the whole history was lost, so it cannot show whether this configuration was"
-                            + " deleted later. To import it anyway, use --policy skip or"
-                            + " --policy overwrite");
+                    "the whole history was lost, so Pharos cannot tell whether this configuration"
+                            + " was changed or deleted later");
 
     static ChangesSinceLoss in(Namespace namespace, ConfigService configs, Caller caller) {
         WholeHistory history = WholeHistory.of(configs.history().stateMachine());
