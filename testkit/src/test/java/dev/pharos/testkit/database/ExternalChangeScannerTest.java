@@ -106,6 +106,35 @@ final class ExternalChangeScannerTest {
     }
 
     @Test
+    void aScanMayTakeLongerThanTheSocketTimeout() {
+        try (MariaDb server = MariaDb.start(folder.resolve("db"))) {
+            NacosDatabase.create(server);
+            try (NodeProcess node =
+                    NodeProcess.start(folder.resolve("node"), NacosDatabase.flags(server))) {
+                node.curl()
+                        .ask(
+                                "POST",
+                                "/v1/console/namespaces",
+                                "customNamespaceId",
+                                "shop",
+                                "namespaceName",
+                                "shop");
+                server.run(
+                        "nacos",
+                        """
+                        RENAME TABLE tenant_info TO fast;
+                        CREATE VIEW tenant_info AS SELECT * FROM fast WHERE SLEEP(4) = 0\
+                        """);
+
+                String data = "--data=" + node.folder().resolve("data");
+                Cli.Result audit = Cli.run("audit", "--since", "1h", data);
+
+                assertThat(audit.status()).as(audit.text()).isZero();
+            }
+        }
+    }
+
+    @Test
     void servesWhatOthersChangeInTheTables() {
         try (MariaDb server = MariaDb.start(folder.resolve("db"))) {
             NacosDatabase.create(server);

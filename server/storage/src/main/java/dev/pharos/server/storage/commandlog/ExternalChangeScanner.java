@@ -67,6 +67,12 @@ final class ExternalChangeScanner implements AutoCloseable {
      */
     private static final long LENGTHS_MAX = 64 << 20;
 
+    /**
+     * The extra time for a query that reads whole tables. Such a query can run for long before it
+     * returns a row. The first query of a scan gets no extra time, so it detects a hanging server.
+     */
+    private static final Duration READING_TIME = Duration.ofMinutes(1);
+
     private final NamedLock lock = new NamedLock("pharos scan");
 
     private final DatabaseLog log;
@@ -165,7 +171,7 @@ final class ExternalChangeScanner implements AutoCloseable {
     private void scan(Session now) throws SQLException {
         TableComparison.Depth depth = depth();
         long revision = ChangeLog.end(now).revision();
-        TableComparison tables = new TableComparison(now, depth);
+        TableComparison tables = read(now, depth);
         report(tables.unreadable());
         Optional<TableComparison.Differences> found = compare(now, revision, tables);
         if (found.isEmpty()) {
@@ -203,8 +209,7 @@ final class ExternalChangeScanner implements AutoCloseable {
         try (Session now = log.writable.open()) {
             now.set(SessionOption.ALLOW_IDLING);
             long revision = ChangeLog.end(now).revision();
-            var tables =
-                    new TableComparison(now, isRepeated ? depth() : TableComparison.Depth.CONTENT);
+            var tables = read(now, isRepeated ? depth() : TableComparison.Depth.CONTENT);
             if (compare(now, revision, tables)
                     .filter(found -> found.hasChanges() || !found.missing().isEmpty())
                     .isPresent()) {
@@ -216,6 +221,11 @@ final class ExternalChangeScanner implements AutoCloseable {
         }
         StageFailures.await(log.barrier());
         askedNanos = isRepeated ? askedNanos : OptionalLong.of(nanos);
+    }
+
+    private static TableComparison read(Session now, TableComparison.Depth depth)
+            throws SQLException {
+        return now.withExtraTime(READING_TIME, _ -> new TableComparison(now, depth));
     }
 
     /**
@@ -261,8 +271,11 @@ final class ExternalChangeScanner implements AutoCloseable {
             return;
         }
         if (unreadableHistory.isEmpty() || unreadableHistory.get().isFirstRepaired(now)) {
+            TableColumns columns = TableColumns.read(now);
             unreadableHistory =
-                    UnreadableRows.in(UnreadableRows.HISTORY, now, TableColumns.read(now));
+                    now.withExtraTime(
+                            READING_TIME,
+                            _ -> UnreadableRows.in(UnreadableRows.HISTORY, now, columns));
         }
         now.rollback();
         unreadableHistory.ifPresentOrElse(

@@ -182,6 +182,19 @@ public final class Session implements AutoCloseable {
         connection.setNetworkTimeout(Runnable::run, (int) time.toMillis());
     }
 
+    /** Runs a task during which the timeout for answers of the database is longer. */
+    public <T> T withExtraTime(Duration extra, Task<T> task) throws SQLException {
+        int usual = connection.getNetworkTimeout();
+        waitAtMost(usual == 0 ? Duration.ZERO : extra.plusMillis(usual));
+        try {
+            return task.run(this);
+        } finally {
+            if (!connection.isClosed()) {
+                waitAtMost(Duration.ofMillis(usual));
+            }
+        }
+    }
+
     /** Returns the longest time that a healthy network needs for this many bytes. */
     private static Duration transferTime(long bytes) {
         return Duration.ofMillis(bytes / BYTES_PER_MILLI);
@@ -270,21 +283,19 @@ public final class Session implements AutoCloseable {
                 statements.stream().map(WriteBatch.Statement::sql).collect(Collectors.joining(";"));
         List<@Nullable Object> values = new ArrayList<>();
         statements.forEach(one -> values.addAll(one.values()));
-        List<String> selected = List.of();
-        // The driver starts the timeout while the statement is still being transferred.
-        int usual = connection.getNetworkTimeout();
         Duration transfer = transferTime(WriteBatch.bytes(values));
-        waitAtMost(usual == 0 ? Duration.ZERO : transfer.plusMillis(usual));
-        try (PreparedStatement statement = execute(together, values, 0, transfer)) {
+        // The driver starts the timeout while the statement is still being transferred.
+        return withExtraTime(transfer, _ -> lastSelected(execute(together, values, 0, transfer)));
+    }
+
+    private static List<String> lastSelected(PreparedStatement statement) throws SQLException {
+        List<String> selected = List.of();
+        try (statement) {
             do {
                 if (statement.getUpdateCount() == -1) {
                     selected = firstRow(statement);
                 }
             } while (statement.getMoreResults() || statement.getUpdateCount() != -1);
-        } finally {
-            if (!connection.isClosed()) {
-                waitAtMost(Duration.ofMillis(usual));
-            }
         }
         return selected;
     }
