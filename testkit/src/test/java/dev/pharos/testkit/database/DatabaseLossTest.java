@@ -112,6 +112,8 @@ final class DatabaseLossTest {
         }
         second.curl().publishUntilAccepted("g", "a", "newer");
         awaitContent(first, "a", "newer");
+        // Each node has its own pause after it has seen incomplete tables.
+        first.curl().publishUntilAccepted("g", "d", "d");
 
         importAsPrinted(FindingKind.CHANGES_LOST, 1).run("user list");
         awaitContent(second, "b", "new");
