@@ -38,8 +38,25 @@ final class ConfigModel implements AutoCloseable {
     /** The configurations whose type, description and tags must be equal on both sides. */
     private final Set<String> equalDetails = new HashSet<>();
 
+    /** The configurations of which the link knows that the target has no details of its own. */
+    private final Set<String> agreedDetails = new HashSet<>(ORDINARY);
+
     ConfigModel(Move move) {
         this.move = move;
+    }
+
+    /** Notes the equal details. Call it after the link has compared all configurations. */
+    void compared() {
+        ORDINARY.stream()
+                .filter(item -> contents.containsKey(item) && !targetContents.containsKey(item))
+                .filter(item -> move.source().details(item).equals(move.target().details(item)))
+                .forEach(agreedDetails::add);
+    }
+
+    /** A link that starts again does not know which side has changed the details. */
+    void linkStarted() {
+        agreedDetails.clear();
+        equalDetails.clear();
     }
 
     void publishAll() {
@@ -87,7 +104,7 @@ final class ConfigModel implements AutoCloseable {
     private void publishAtSource(String item) {
         contents.put(item, newValue(item));
         publish(move.source(), item, contents.get(item));
-        if (!GRAYS.contains(item)) {
+        if (agreedDetails.contains(item)) {
             equalDetails.add(item);
         }
     }
@@ -97,6 +114,9 @@ final class ConfigModel implements AutoCloseable {
      */
     private void publish(Visitor side, String item, String content) {
         equalDetails.remove(item);
+        if (side.equals(move.target())) {
+            agreedDetails.remove(item);
+        }
         if (content.isEmpty()) {
             move.log("remove %s %s", item, side);
             side.remove(item);
@@ -204,6 +224,7 @@ final class ConfigModel implements AutoCloseable {
             assertThat(move.run(Site.concat(command, "--force")).status()).isZero();
         }
         move.importsConfigs = !move.importsConfigs;
+        linkStarted();
         awaitWholePass();
         for (String item : CHANGED) {
             String former = contents.getOrDefault(item, "");
@@ -225,7 +246,6 @@ final class ConfigModel implements AutoCloseable {
                 targetContents.put(item, target);
             }
         }
-        equalDetails.retainAll(Set.of(MARKER));
         resolveConflicts();
     }
 

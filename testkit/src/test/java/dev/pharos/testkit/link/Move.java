@@ -135,6 +135,7 @@ final class Move implements AutoCloseable {
         if (side.equals(here)) {
             log("restart here");
             pair.restartHere();
+            configs.linkStarted();
             judge.status(); // Replaces the closed connection that commands in this JVM have kept.
         } else if (LinkedPair.isOtherPharos()) {
             log("restart there");
@@ -191,6 +192,7 @@ final class Move implements AutoCloseable {
         assertThat(instances.hasApplicationsThere() && judge.status().flag("moveFinished", false))
                 .as("finished while applications use the other side")
                 .isFalse();
+        configs.compared();
         log("settled");
     }
 

@@ -3,8 +3,10 @@ package dev.pharos.server.service.link.configs;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.server.service.link.side.ConfigSide.Version;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -12,21 +14,26 @@ import java.util.concurrent.ConcurrentHashMap;
  * Only that knowledge shows that nobody has edited them at the target. Thread-safe.
  */
 final class AgreedDetails {
-    private final Map<ConfigKey, String> hashes = new ConcurrentHashMap<>();
+    /** The hashes of the details that the target has if nobody has edited them. */
+    private final Map<ConfigKey, Set<String>> hashes = new ConcurrentHashMap<>();
 
     /** Records what the two sides have now. */
     void record(ConfigKey key, Optional<Version> one, Optional<Version> other) {
         if (one.isEmpty() || other.isEmpty()) {
             hashes.remove(key);
         } else if (one.get().details().equals(other.get().details())) {
-            hashes.put(key, hash(one.get()));
+            hashes.put(key, Set.of(hash(one.get())));
         }
     }
 
-    /** Returns the source's content, with the source's details only if that overwrites no edit. */
+    /**
+     * Returns the source's content, with the source's details only if that overwrites no edit. Call
+     * it before the write, because a write can succeed although its response is lost.
+     */
     Version copyOf(ConfigKey key, Version source, Version target) {
-        String known = hashes.get(key);
-        if (known == null ? target.details().isEmpty() : known.equals(hash(target))) {
+        Set<String> known = hashes.get(key);
+        if (known == null ? target.details().isEmpty() : known.contains(hash(target))) {
+            hashes.put(key, Set.copyOf(List.of(hash(target), hash(source))));
             return source;
         }
         ConfigContent content = source.content();

@@ -500,6 +500,8 @@ public final class ConfigSync {
         ConfigKey key = step.key();
         Version written = wanted;
         if (current.isEmpty()) {
+            // The write can succeed although its response is lost.
+            agreed.record(key, Optional.of(wanted), Optional.of(wanted));
             target.publish(key, wanted, step.targetMd5());
         } else {
             if (target.revealsDetails() && !overwriting.contains(step)) {
