@@ -239,7 +239,7 @@ record FeatureSteps(Api api, Model model, Choices choose) {
         if (!wasOn && !isProtected) {
             model.publish(key, new Version(broken, "text", "", "", "", "", Caller.SERVER));
         }
-        boolean isKnown = wasOn || !model.isEmpty(PROD) || !model.agents.isEmpty();
+        boolean isKnown = wasOn || model.isKnown(PROD);
         if (isKnown) {
             api.request(wasOn ? "DELETE" : "PUT", ReviewSteps.OPS + "/namespace/syntax-check")
                     .with("namespaceId", PROD)

@@ -184,7 +184,22 @@ final class Model {
 
     /** Sets or removes a main version as SQL does. The node then writes the history entry. */
     void observe(ConfigName key, Optional<Version> now) {
-        Version old = now.isPresent() ? formal.put(key, now.get()) : formal.remove(key);
+        observed(key, "", now.isPresent() ? formal.put(key, now.get()) : formal.remove(key), now);
+    }
+
+    /** Replaces all gray releases of a configuration as SQL does. */
+    void observeGrays(ConfigName key, Map<String, Version> now) {
+        Map<String, Version> old = grays(key);
+        Set<String> names = new TreeSet<>(old.keySet());
+        names.addAll(now.keySet());
+        for (String name : names) {
+            observed(key, name, old.get(name), Optional.ofNullable(now.get(name)));
+        }
+        grays.put(key, new TreeMap<>(now));
+    }
+
+    private void observed(
+            ConfigName key, String gray, @Nullable Version old, Optional<Version> now) {
         if (old == null ? now.isPresent() : !old.isSameAs(now.orElse(null))) {
             String operation = old == null ? "I" : now.isPresent() ? "U" : "D";
             history.add(
@@ -192,7 +207,7 @@ final class Model {
                             key,
                             operation,
                             old == null ? now.get().by(BuiltInUsers.DATABASE) : old,
-                            "",
+                            gray,
                             BuiltInUsers.DATABASE));
         }
     }
@@ -222,12 +237,7 @@ final class Model {
      * adds the versions that the backup replaces.
      */
     Model restoredFrom(Model backup) {
-        Set<ConfigName> keys = new HashSet<>();
-        for (Model side : List.of(this, backup)) {
-            keys.addAll(side.formal.keySet());
-            keys.addAll(side.grays.keySet());
-        }
-        for (ConfigName key : keys) {
+        for (ConfigName key : keysWith(backup)) {
             Version wanted = backup.formal.get(key);
             if (wanted == null) {
                 remove(key, RESTORE);
@@ -252,6 +262,15 @@ final class Model {
         restored.history.addAll(history);
         restored.keepSafeguardsOf(this);
         return restored;
+    }
+
+    private Set<ConfigName> keysWith(Model other) {
+        Set<ConfigName> keys = new HashSet<>();
+        for (Model side : List.of(this, other)) {
+            keys.addAll(side.formal.keySet());
+            keys.addAll(side.grays.keySet());
+        }
+        return keys;
     }
 
     /**
@@ -283,11 +302,13 @@ final class Model {
      */
     Model withTablesOf(Model dumped, boolean hasPermissionTable) {
         Model mixed = dumped.withLogOf(this, true);
-        Set<ConfigName> keys = new HashSet<>(formal.keySet());
-        keys.addAll(dumped.formal.keySet());
         mixed.formal.clear();
         mixed.formal.putAll(formal);
-        keys.forEach(key -> mixed.observe(key, dumped.formal(key)));
+        for (ConfigName key : keysWith(dumped)) {
+            mixed.observe(key, dumped.formal(key));
+            mixed.grays.put(key, grays(key));
+            mixed.observeGrays(key, dumped.grays(key));
+        }
         // The dump leaves the table of safeguards as it is.
         mixed.protectedNamespaces.clear();
         mixed.protectedNamespaces.addAll(protectedNamespaces);
@@ -334,7 +355,9 @@ final class Model {
     }
 
     boolean isKnown(String namespace) {
-        return isListed(namespace) || !isEmpty(namespace);
+        return isListed(namespace)
+                || !isEmpty(namespace)
+                || (namespace.equals(ReviewSteps.PROD) && !agents.isEmpty());
     }
 
     boolean hasRole(String role) {

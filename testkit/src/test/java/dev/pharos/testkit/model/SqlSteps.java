@@ -5,6 +5,7 @@ import dev.pharos.testkit.model.Model.HistoryEntry;
 import dev.pharos.testkit.model.Model.Space;
 import dev.pharos.testkit.model.Model.Version;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -179,7 +180,7 @@ record SqlSteps(Database database, Store store, Model model, Choices choose) {
                                                 tenant));
                     }
                 });
-        model.grays(key).clear();
+        model.observeGrays(key, Map.of());
         return "SQL deletes the gray releases of " + key;
     }
 
