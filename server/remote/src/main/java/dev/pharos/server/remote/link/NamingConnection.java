@@ -84,7 +84,7 @@ final class NamingConnection implements AutoCloseable {
     }
 
     private void setUp(NodeRuntime runtime) throws IOException {
-        id = check("ServerCheckRequest").scalar("connectionId").orElse("");
+        id = check("ServerCheckRequest", TIMEOUT).scalar("connectionId").orElse("");
         Map<String, String> labels =
                 Map.of("source", "sdk", "module", "naming", "AppName", RemoteHttp.AGENT);
         Consumer<JsonWriter> fields =
@@ -98,7 +98,7 @@ final class NamingConnection implements AutoCloseable {
                 this::receive,
                 reason -> fail(ended.with("reason", RemoteHttp.brief(reason))));
         // Older servers do not confirm the setup. They refuse all requests until it is complete.
-        for (int polls = 0; errorCode(check("HealthCheckRequest")) != 0; polls++) {
+        for (int polls = 0; errorCode(check("HealthCheckRequest", TIMEOUT)) != 0; polls++) {
             if (polls == SETUP_POLLS_MAX) {
                 throw new PhrasedException(new Phrase("the server does not accept the connection"));
             }
@@ -107,13 +107,13 @@ final class NamingConnection implements AutoCloseable {
         timer.start(runtime, CHECK_INTERVAL, runtime.tasks(), this::keepAlive);
     }
 
-    private JsonObject check(String type) throws IOException {
-        return parse(client.call(payload(type, "", _ -> {}), CHECK_TIMEOUT));
+    private JsonObject check(String type, Duration timeout) throws IOException {
+        return parse(client.call(payload(type, "", _ -> {}), timeout));
     }
 
     private void keepAlive() {
         try {
-            if (errorCode(check("HealthCheckRequest")) == NOT_REGISTERED) {
+            if (errorCode(check("HealthCheckRequest", CHECK_TIMEOUT)) == NOT_REGISTERED) {
                 fail(new Phrase("the server has dropped the gRPC connection"));
             }
         } catch (IOException e) {
