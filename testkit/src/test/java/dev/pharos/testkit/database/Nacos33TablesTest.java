@@ -14,6 +14,7 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.storage.StorageSettings;
 import dev.pharos.testkit.cluster.Cli;
+import dev.pharos.testkit.cluster.NodeProcess;
 import dev.pharos.testkit.remedy.RunsRemedy;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -170,6 +171,32 @@ final class Nacos33TablesTest {
                     assertThat(node.view("removed")).isEmpty();
                     assertThat(node.view("deleted")).as("after the purge").isEmpty();
                 }
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource(DatabaseKind.OF_THIS_RUN)
+    void reportsNoLossIfOnlyAPermanentHistoryRowIsLeft(DatabaseKind kind) {
+        try (DatabaseServer server = kind.start(folder.resolve("db"))) {
+            NacosDatabase.create(server);
+            insert(server, "deleted", "", TWIN, "old");
+            insertDeletion(server, "deleted", "public");
+            try (NodeProcess node =
+                    NodeProcess.start(folder.resolve("node"), NacosDatabase.flags(server))) {
+                node.curl().publishUntilAccepted("g", "a", "kept");
+                node.stop();
+                server.run("nacos", "DELETE FROM his_config_info WHERE data_id = 'a'");
+
+                node.restart();
+
+                node.curl().publishUntilAccepted("g", "b", "new");
+                String data = "--data=" + node.folder().resolve("data");
+                String findings =
+                        await().until(
+                                        () -> Cli.run("doctor", data).text(),
+                                        seen -> seen.contains("rows-left-over"));
+                assertThat(findings).doesNotContain("changes-lost");
             }
         }
     }

@@ -22,6 +22,7 @@ import dev.pharos.server.storage.recovery.ContentPool;
 import dev.pharos.server.storage.recovery.ObservedChanges;
 import dev.pharos.server.storage.recovery.ReloadGuard;
 import dev.pharos.server.storage.recovery.RowIdentity;
+import dev.pharos.server.storage.tables.Nacos33Tables;
 import dev.pharos.server.storage.tables.Tables;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -454,9 +455,14 @@ public final class ChangeApplier {
             beforeGoingBack.check(session);
             return lost;
         }
+        if (copy.isEmpty()) {
+            return Optional.empty();
+        }
         // The copy on the disk has no operation ids, and other nodes may have reused its revision.
-        return copy.filter(_ -> RowIdentity.hasOnlyOlderRows(loaded, served))
-                .map(_ -> new AppliedChanges.Lost(revision, revision, List.of()));
+        Set<Long> permanent = new Nacos33Tables(session, TableColumns.read(session)).deletions();
+        return RowIdentity.hasOnlyOlderRows(loaded, served, permanent)
+                ? Optional.of(new AppliedChanges.Lost(revision, revision, List.of()))
+                : Optional.empty();
     }
 
     /**

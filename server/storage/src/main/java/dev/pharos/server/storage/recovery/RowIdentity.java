@@ -29,9 +29,12 @@ public record RowIdentity(long number, ConfigKey key, HistoryRow.Operation opera
     /**
      * Returns whether the tables have some of the node's history rows, but not its newest row. That
      * proves a loss, because rows expire oldest first.
+     *
+     * @param permanent the numbers of the rows that never expire, and therefore prove nothing
      */
-    public static boolean hasOnlyOlderRows(Snapshot tables, Snapshot served) {
+    public static boolean hasOnlyOlderRows(Snapshot tables, Snapshot served, Set<Long> permanent) {
         List<HistoryRow> common = common(tables, served);
-        return !common.isEmpty() && !hasNewest(common, served);
+        return !hasNewest(common, served)
+                && common.stream().anyMatch(row -> !permanent.contains(row.number()));
     }
 }
