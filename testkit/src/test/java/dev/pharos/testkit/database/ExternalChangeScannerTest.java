@@ -135,6 +135,23 @@ final class ExternalChangeScannerTest {
     }
 
     @Test
+    void logsThatScansFailAndThatTheyWorkAgain() {
+        try (MariaDb server = MariaDb.start(folder.resolve("db"))) {
+            NacosDatabase.create(server);
+            try (NodeProcess node =
+                    NodeProcess.start(folder.resolve("node"), NacosDatabase.flags(server))) {
+                node.curl().publishUntilAccepted("g", "a", "first");
+
+                server.run("nacos", "ALTER TABLE tenant_info RENAME COLUMN tenant_name TO other");
+                await().until(node::output, log -> log.contains("may miss changes by SQL"));
+
+                server.run("nacos", "ALTER TABLE tenant_info RENAME COLUMN other TO tenant_name");
+                await().until(node::output, log -> log.contains("external changes works again"));
+            }
+        }
+    }
+
+    @Test
     void servesWhatOthersChangeInTheTables() {
         try (MariaDb server = MariaDb.start(folder.resolve("db"))) {
             NacosDatabase.create(server);

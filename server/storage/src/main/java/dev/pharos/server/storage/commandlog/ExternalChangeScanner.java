@@ -93,6 +93,7 @@ final class ExternalChangeScanner implements AutoCloseable {
     private int unconfirmedScans;
     private long contentNanos;
     private boolean hasComparedContent;
+    private boolean isFailing;
 
     /** The time at which {@link #scanNow} last compared the contents. */
     private OptionalLong askedNanos = OptionalLong.empty();
@@ -132,9 +133,18 @@ final class ExternalChangeScanner implements AutoCloseable {
             if (lead()) {
                 scan(session.orElseThrow());
             }
+            if (isFailing) {
+                LOG.info("the scan for external changes works again");
+            }
+            isFailing = false;
         } catch (SQLException | CompletionException | FaultException e) {
-            // The database is unreachable. DatabaseWorker already reports that to the operator.
-            LOG.debug("skipped the scan for external changes: {}", e.toString());
+            if (!isFailing && !closed) {
+                LOG.warn(
+                        "the scan for external changes has failed, so this node may miss changes"
+                                + " by SQL until it works again: {}",
+                        e.toString());
+            }
+            isFailing = true;
             giveUp();
         } catch (RuntimeException e) { // Bad data in the tables must not stop the node.
             LOG.error("the scan for external changes has failed", e);
@@ -289,7 +299,8 @@ final class ExternalChangeScanner implements AutoCloseable {
     }
 
     private void reportOfNacos33(Session now) throws SQLException {
-        List<Findings.Finding> found = new Nacos33Tables(now, TableColumns.read(now)).findings();
+        var tables = new Nacos33Tables(now, TableColumns.read(now));
+        List<Findings.Finding> found = now.withExtraTime(READING_TIME, _ -> tables.findings());
         now.rollback();
         ofNacos33.stream()
                 .filter(old -> !found.contains(old))
