@@ -20,8 +20,12 @@ public record FeatureLevel(int number, Phrase features) {
 
     public static final FeatureLevel SERVICE_CONDITIONS =
             new FeatureLevel(8, new Phrase("conditions on services"));
+
     public static final FeatureLevel SYNC_RECORDS =
             new FeatureLevel(8, new Phrase("records of config sync"));
+
+    public static final FeatureLevel HOLD_OWNERS =
+            new FeatureLevel(8, new Phrase("owners of holds"));
 
     /** A replicated registration names the kind and the path of its client. */
     public static final FeatureLevel CLIENT_INFO =

@@ -64,10 +64,6 @@ public record ConfigContent(
         return requireReadable().text;
     }
 
-    public boolean isEncryptedByNode() {
-        return text.startsWith(ENCRYPTED);
-    }
-
     /** Returns this content. Throws an {@code Unavailable} fault if this node cannot decrypt it. */
     public ConfigContent requireReadable() {
         if (!isReadable) {

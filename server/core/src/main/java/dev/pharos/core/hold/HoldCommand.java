@@ -17,7 +17,8 @@ public sealed interface HoldCommand extends Command<Outcome> {
     default Declaration declaration() {
         return switch (this) {
             case Add _ -> declare(FeatureLevel.BASE, Audit.LOG_FILE, "add-holds");
-            case AddOwners _ -> declare(FeatureLevel.LOGOUTS, Audit.LOG_FILE, "add-hold-owners");
+            case AddOwners _ ->
+                    declare(FeatureLevel.HOLD_OWNERS, Audit.LOG_FILE, "add-hold-owners");
             case Remove _ -> declare(FeatureLevel.BASE, Audit.LOG_FILE, "remove-holds");
             case Discard(List<ConfigKey> keys) ->
                     declare(

@@ -34,13 +34,13 @@ final class LockHolders implements AutoCloseable {
     private final String key;
     private final Loops loops = new Loops();
     private final List<Holder> holders = new ArrayList<>();
-    private final Queue<Hold> holds = new ConcurrentLinkedQueue<>();
+    private final Queue<Lease> leases = new ConcurrentLinkedQueue<>();
 
     /**
      * Time from the grant until the release was sent, or the lease was over; a lease counts from
      * when its request was sent.
      */
-    private record Hold(String type, int holder, long fromNanos, long toNanos) {}
+    private record Lease(String type, int holder, long fromNanos, long toNanos) {}
 
     LockHolders(FaultCluster cluster, String key, long seed) {
         this.cluster = cluster;
@@ -52,7 +52,7 @@ final class LockHolders implements AutoCloseable {
         }
     }
 
-    /** Waits until each lock is granted once more, stops the clients, and judges their holds. */
+    /** Waits until each lock is granted once more, stops the clients, and judges their leases. */
     List<Promise.Violation> judge(Duration settling) {
         long nowNanos = System.nanoTime();
         List<Promise.Violation> found =
@@ -64,14 +64,14 @@ final class LockHolders implements AutoCloseable {
 
     private List<Promise.Violation> stuckSince(long nanos) {
         return TYPES.stream()
-                .filter(type -> of(type).stream().noneMatch(hold -> hold.fromNanos() > nanos))
+                .filter(type -> of(type).stream().noneMatch(lease -> lease.fromNanos() > nanos))
                 .map(type -> Promise.LOCKS_COME_FREE.broken("nobody gets the lock " + type))
                 .toList();
     }
 
-    /** Among holds in the order of their grants, any overlap shows between two neighbours. */
+    /** Among leases in the order of their grants, any overlap shows between two neighbours. */
     private List<Promise.Violation> overlaps(String type) {
-        List<Hold> ordered = of(type);
+        List<Lease> ordered = of(type);
         List<Promise.Violation> found = new ArrayList<>();
         for (int i = 1; i < ordered.size(); i++) {
             if (ordered.get(i).fromNanos() < ordered.get(i - 1).toNanos()) {
@@ -81,10 +81,10 @@ final class LockHolders implements AutoCloseable {
         return found;
     }
 
-    private List<Hold> of(String type) {
-        return holds.stream()
-                .filter(hold -> hold.type().equals(type) && hold.fromNanos() < hold.toNanos())
-                .sorted(Comparator.comparingLong(Hold::fromNanos))
+    private List<Lease> of(String type) {
+        return leases.stream()
+                .filter(lease -> lease.type().equals(type) && lease.fromNanos() < lease.toNanos())
+                .sorted(Comparator.comparingLong(Lease::fromNanos))
                 .toList();
     }
 
@@ -124,12 +124,12 @@ final class LockHolders implements AutoCloseable {
             }
             RealTime.pass(WORK);
             if (random.nextInt(8) == 0) { // loses its connection, and works until its lease ends
-                holds.add(new Hold(type, number, fromNanos, leaseEndNanos));
+                leases.add(new Lease(type, number, fromNanos, leaseEndNanos));
                 move();
                 life++;
             } else {
                 long toNanos = Math.min(leaseEndNanos, System.nanoTime());
-                holds.add(new Hold(type, number, fromNanos, toNanos));
+                leases.add(new Lease(type, number, fromNanos, toNanos));
                 ask("RELEASE");
             }
         }

@@ -276,13 +276,13 @@ public final class JsonObject {
         return value.length() <= 100 ? value : value.substring(0, 100) + "…";
     }
 
-    /** Reads what {@link JsonWriter#phrase} writes. An older node sends only the English text. */
+    /** Reads what {@link JsonWriter#phrase} writes. A missing translation stays English. */
     public Phrase phrase(String name) {
         String english = text(name, "");
         return Phrase.computed(language -> text(language.field(name), english));
     }
 
-    /** Reads what {@link JsonWriter#phrases} writes. An older node sends only the English texts. */
+    /** Reads what {@link JsonWriter#phrases} writes. Missing translations stay English. */
     public List<Phrase> phrases(String name) {
         return IntStream.range(0, texts(name).size())
                 .mapToObj(i -> Phrase.computed(language -> texts(name, language).get(i)))

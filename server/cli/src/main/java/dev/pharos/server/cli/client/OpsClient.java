@@ -345,7 +345,7 @@ public record OpsClient(NodeClient node, UnaryOperator<String> suggestions, Stri
         String advice = "or force)";
         Phrase options =
                 new Phrase("or --force=GROUP/DATA_ID for this configuration, or --force for all)");
-        // The refusal of an older node is English in all languages.
+        // A node that lacks the language sends its refusal in English.
         return Phrase.computed(
                 language -> {
                     String text = language.text(refusal).replace(advice, options.english());

@@ -95,7 +95,7 @@ public record PeerProblem(Kind kind, String text, Phrase translated) {
      * Kind} is derived from phrases in the text, because nodes of every release must understand a
      * refusal.
      *
-     * @param translated the text as a phrase, or an empty phrase if an older release has refused
+     * @param translated the text as a phrase, or an empty phrase if the node has sent only English
      */
     static PeerProblem ofRefusal(String text, Phrase translated) {
         Kind kind =

@@ -25,11 +25,11 @@ public final class InProcessNetworks implements AutoCloseable {
     private final Set<Way> cut = ConcurrentHashMap.newKeySet();
     private final Set<NodeId> stopped = ConcurrentHashMap.newKeySet();
 
-    private final Map<Hold, List<Runnable>> heldAnswers = new ConcurrentHashMap<>();
+    private final Map<HeldRequest, List<Runnable>> heldAnswers = new ConcurrentHashMap<>();
 
     private record Way(NodeId from, NodeId to) {}
 
-    private record Hold(Way way, String requestType) {
+    private record HeldRequest(Way way, String requestType) {
         /** Skips the first byte of the request, which holds the length of the type name. */
         boolean matches(Way answerWay, byte[] request) {
             return way.equals(answerWay)
@@ -73,8 +73,8 @@ public final class InProcessNetworks implements AutoCloseable {
      * type. Running an element of the returned list delivers that answer.
      */
     List<Runnable> holdAnswers(NodeId from, NodeId to, String requestType) {
-        Hold hold = new Hold(new Way(from, to), requestType);
-        return heldAnswers.computeIfAbsent(hold, _ -> new CopyOnWriteArrayList<>());
+        HeldRequest held = new HeldRequest(new Way(from, to), requestType);
+        return heldAnswers.computeIfAbsent(held, _ -> new CopyOnWriteArrayList<>());
     }
 
     private Optional<List<Runnable>> heldAnswers(Way way, byte[] request) {

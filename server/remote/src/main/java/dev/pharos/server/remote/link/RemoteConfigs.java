@@ -357,8 +357,6 @@ public final class RemoteConfigs implements ConfigSide {
     public boolean revealsTagGrays() throws IOException {
         Boolean known = revealsTagGrays;
         if (known == null) {
-            // A Pharos before release 0.4.0 calls itself a Nacos, so the product does not decide
-            // this.
             known = http.get(GRAYS, Map.of("dataId", "a", "groupName", "a")).isSuccess();
             revealsTagGrays = known;
         }

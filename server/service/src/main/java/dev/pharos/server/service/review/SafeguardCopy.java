@@ -32,8 +32,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A node removes a safeguard from the database only after it has seen the safeguard being turned
  * off in the replicated log. Every node does this, because the node that handled the
- * administrator's request may run an older release, which does not update the database. The class
- * is thread-safe.
+ * administrator's request may stop before it has updated the database. The class is thread-safe.
  */
 public final class SafeguardCopy {
     private static final Logger LOG = LoggerFactory.getLogger(SafeguardCopy.class);

@@ -108,10 +108,10 @@ public record ObservedChanges(List<Change> changes, Optional<HistoryGap> gap, lo
         List<Change> changes = new ArrayList<>();
         versions(served.views())
                 .forEach(
-                        (release, before) -> {
-                            Version now = left.remove(release);
-                            if (lost.contains(release)
-                                    || (!withNewRows.contains(release)
+                        (key, before) -> {
+                            Version now = left.remove(key);
+                            if (lost.contains(key)
+                                    || (!withNewRows.contains(key)
                                             && (now == null || !before.hasSameFields(now)))) {
                                 changes.add(
                                         before.change(
@@ -167,7 +167,7 @@ public record ObservedChanges(List<Change> changes, Optional<HistoryGap> gap, lo
 
     /**
      * Writes the rows, commits, and makes all nodes reload the tables. Every node has found the
-     * same changes, so a release that has got a row since the reload is left out.
+     * same changes, so a version that has got a row since the reload is left out.
      *
      * @param clock returns the time for the rows, given the time of the database
      */

@@ -144,11 +144,11 @@ public record HistoryTable(TableColumns columns) {
         return session.find(selectRows("0", "nid = ?"), row -> read(row, new HashMap<>()), number);
     }
 
-    /** Returns the releases that have a row with a higher number. */
+    /** Returns the versions that have a row with a higher number. */
     Set<VersionKey> changedAfter(Session session, long number) throws SQLException {
-        Set<VersionKey> releases = new HashSet<>();
-        scan(session, "nid > ?", _ -> true, row -> releases.add(row.versionKey()), number);
-        return releases;
+        Set<VersionKey> versions = new HashSet<>();
+        scan(session, "nid > ?", _ -> true, row -> versions.add(row.versionKey()), number);
+        return versions;
     }
 
     /** Ignores the rows that never expire, because they say nothing about the rows after them. */
@@ -240,7 +240,7 @@ public record HistoryTable(TableColumns columns) {
      */
     private HistoryRow read(ResultRow row, Map<VersionKey, AuditStamp> published)
             throws SQLException {
-        VersionKey release = new VersionKey(row.key(), row.text(6));
+        VersionKey version = new VersionKey(row.key(), row.text(6));
         ExtInfo info = ExtInfo.read(row.text(7));
         HistoryRow.Operation operation =
                 HistoryRow.Operation.ofLetter(row.text(8).strip())
@@ -255,11 +255,11 @@ public record HistoryTable(TableColumns columns) {
         Optional<AuditStamp> previous =
                 Optional.ofNullable(
                         operation == HistoryRow.Operation.DELETE
-                                ? published.remove(release)
-                                : published.put(release, changed));
+                                ? published.remove(version)
+                                : published.put(version, changed));
         return new HistoryRow(
                 row.number(1),
-                release.key(),
+                version.key(),
                 operation,
                 row.text(9),
                 info.type(),

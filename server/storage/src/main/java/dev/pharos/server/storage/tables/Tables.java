@@ -311,7 +311,7 @@ public final class Tables {
         return history.recordsGrays();
     }
 
-    /** Returns the releases that have a history row with a higher number. */
+    /** Returns the versions that have a history row with a higher number. */
     public Set<VersionKey> changedAfter(Session session, long row) throws SQLException {
         return history.changedAfter(session, row);
     }
