@@ -59,10 +59,15 @@ public record LinkView(ImmutableTreeMap<String, Entry> entries) {
      *
      * @param last the fingerprint of the version that the link may replace, normally the last
      *     version that both sides had
-     * @param next the fingerprint of the version that the link is writing, or an empty string. The
-     *     marks of replaced versions may follow, each after a space.
+     * @param next the fingerprint of the version that the link is writing, or an empty string.
+     *     Earlier attempts and the marks of replaced versions may follow, each after a space.
      */
     public record Synced(ConfigKey key, String last, Phase phase, String next) {
+        /** Begins an attempt, which is a write whose outcome the link has not learned. */
+        private static final String ATTEMPT = "?";
+
+        private static final int ATTEMPTS_MAX = 32;
+
         /**
          * The step that the link has reached for a configuration. It is stored by name, so do not
          * rename the constants.
@@ -91,30 +96,64 @@ public record LinkView(ImmutableTreeMap<String, Entry> entries) {
         }
 
         /**
-         * Returns whether the link may replace a version on the target side. The version that the
-         * link was writing to that side counts too, because the link may never have learned that
-         * the write succeeded.
+         * Returns whether the link may replace a version on the target side. The versions that the
+         * link has tried to write to that side count too, because a write can succeed after its
+         * response has timed out.
          *
          * @param imports whether the target side is this cluster
          */
         public boolean allowsReplacing(String fingerprint, boolean imports) {
-            return fingerprint.equals(last)
-                    || (phase == (imports ? Phase.IMPORTING : Phase.EXPORTING)
-                            && fingerprint.equals(next.split(" ", -1)[0]));
+            String attempt = attempt(imports ? Phase.IMPORTING : Phase.EXPORTING, fingerprint);
+            return fingerprint.equals(last) || allAttempts().anyMatch(attempt::equals);
+        }
+
+        /**
+         * Returns a newer record with the marks of this record. While the target keeps its version,
+         * an attempt can still take effect there, so the result also has the attempts.
+         */
+        public Synced followedBy(Synced newer) {
+            String current = attempt(newer.phase, newer.written());
+            Stream<String> open =
+                    allAttempts().filter(one -> last.equals(newer.last) && !one.equals(current));
+            // The oldest attempts stay, because a write that hangs blocks the later writes.
+            return newer.with(open.limit(ATTEMPTS_MAX), replaced());
         }
 
         /** Returns the marks of the versions that the link has replaced, the newest first. */
         public List<String> replaced() {
-            return Stream.of(next.split(" ", -1)).skip(1).toList();
+            return words().skip(1).filter(word -> !word.startsWith(ATTEMPT)).toList();
         }
 
         public Synced withReplaced(List<String> marks) {
-            String written = next.split(" ", -1)[0];
-            return new Synced(
-                    key,
-                    last,
-                    phase,
-                    marks.isEmpty() ? written : written + " " + String.join(" ", marks));
+            return with(earlierAttempts(), marks);
+        }
+
+        private Synced with(Stream<String> attempts, List<String> marks) {
+            Stream<String> words =
+                    Stream.concat(Stream.of(written()), Stream.concat(attempts, marks.stream()));
+            return new Synced(key, last, phase, String.join(" ", words.toList()));
+        }
+
+        private Stream<String> allAttempts() {
+            return phase == Phase.IMPORTING || phase == Phase.EXPORTING
+                    ? Stream.concat(earlierAttempts(), Stream.of(attempt(phase, written())))
+                    : earlierAttempts();
+        }
+
+        private Stream<String> earlierAttempts() {
+            return words().filter(word -> word.startsWith(ATTEMPT));
+        }
+
+        private static String attempt(Phase phase, String fingerprint) {
+            return ATTEMPT + phase + ":" + fingerprint;
+        }
+
+        private String written() {
+            return words().findFirst().orElseThrow();
+        }
+
+        private Stream<String> words() {
+            return Stream.of(next.split(" ", -1));
         }
 
         /** Returns whether neither side has the configuration, so that only its marks are left. */

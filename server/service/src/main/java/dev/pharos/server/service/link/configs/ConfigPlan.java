@@ -305,7 +305,7 @@ public final class ConfigPlan {
                         entry.synced().size() > LinkState.SYNCED_MAX / 2
                                 ? 0
                                 : REMEMBERED_REMOVALS_MAX)
-                .forEach(one -> synced.add(one.withReplaced(List.of())));
+                .forEach(one -> synced.add(LinkView.Synced.equal(one.key(), "")));
     }
 
     /** Returns whether the target has gone back to a version that the link has replaced. */
@@ -331,7 +331,7 @@ public final class ConfigPlan {
     }
 
     private void note(LinkView.Synced versions) {
-        LinkView.Synced now = versions.withReplaced(entry.synced(versions.key()).replaced());
+        LinkView.Synced now = entry.synced(versions.key()).followedBy(versions);
         if (!now.equals(entry.synced(now.key()))) {
             synced.add(now);
         }
