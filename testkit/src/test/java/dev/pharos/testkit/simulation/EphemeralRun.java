@@ -162,13 +162,13 @@ final class EphemeralRun {
 
     /**
      * Returns whether a registration of the client exists that this node has not received. Then no
-     * node can tell whether that registration or a deregistration here came later. A forwarded
-     * registration counts even before it arrives, because the receiver will apply it again.
+     * node can tell whether that registration or a deregistration here came later. A registration
+     * counts while it is forwarded or fetched, even if its sender has removed it since.
      */
     boolean hasUnheard(SimClient client, SimNode at) {
         VersionVector heard = at.digest().versions();
         return held(client).anyMatch(entry -> !heard.covers(entry.birth()))
-                || network.hasRequestInTransit(Instance.at(client.name, client.ip, 80).id());
+                || network.hasInTransit(Instance.at(client.name, client.ip, 80).id());
     }
 
     /** Returns all entries of a client: in memory, in files, and in messages under way. */

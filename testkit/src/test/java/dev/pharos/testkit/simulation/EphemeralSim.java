@@ -17,7 +17,9 @@ final class EphemeralSim {
 
     /** Seeds that once found a defect, in the code under test or in the simulation. */
     private static final List<Long> ONCE_BROKEN =
-            List.of(94L, 111L, 193L, 373L, 1237L, 1315L, 1725L, 2517L, 2624L, 3970L, 4741L, 5101L);
+            List.of(
+                    94L, 111L, 193L, 373L, 1237L, 1315L, 1725L, 2517L, 2624L, 2821L, 3970L, 4741L,
+                    5101L);
 
     /** Seeds that once found a defect in runs where nodes lose their data folders. */
     private static final List<Long> ONCE_BROKEN_LOSING = List.of(723L);

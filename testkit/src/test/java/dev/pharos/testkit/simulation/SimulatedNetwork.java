@@ -35,7 +35,7 @@ public final class SimulatedNetwork {
     private final Map<Way, Line> lines = new HashMap<>();
     private final Map<Way, Cut> cuts = new HashMap<>();
     private final Set<NodeId> silenced = new HashSet<>();
-    private final List<Request> requestsInTransit = new ArrayList<>();
+    private final List<Transit> inTransit = new ArrayList<>();
 
     /**
      * Reliability of the network.
@@ -56,7 +56,7 @@ public final class SimulatedNetwork {
         CLOSED
     }
 
-    private record Request(String text, long arrivalNanos) {}
+    private record Transit(String text, long arrivalNanos) {}
 
     private record Way(NodeId from, NodeId to) {
         Way back() {
@@ -172,10 +172,15 @@ public final class SimulatedNetwork {
         }
     }
 
-    /** Returns whether a request that contains this text has been sent and has not arrived yet. */
-    boolean hasRequestInTransit(String text) {
-        return requestsInTransit.stream()
+    /** Returns whether a request or an answer that contains this text is under way. */
+    boolean hasInTransit(String text) {
+        return inTransit.stream()
                 .anyMatch(one -> one.arrivalNanos() >= time.nanos() && one.text().contains(text));
+    }
+
+    private void noteInTransit(byte[] message, long arrivalNanos) {
+        inTransit.removeIf(one -> one.arrivalNanos() < time.nanos());
+        inTransit.add(new Transit(new String(message, StandardCharsets.ISO_8859_1), arrivalNanos));
     }
 
     private Duration noticed(boolean noticedSoon) {
@@ -312,9 +317,7 @@ public final class SimulatedNetwork {
                                     .whenComplete(
                                             (answer, failure) ->
                                                     answered(way, reply, answer, failure)));
-            requestsInTransit.removeIf(one -> one.arrivalNanos() < time.nanos());
-            String text = new String(message, StandardCharsets.ISO_8859_1);
-            requestsInTransit.add(new Request(text, line(way).lastNanos));
+            noteInTransit(message, line(way).lastNanos);
             time.after(
                     timeout,
                     () -> {
@@ -359,6 +362,9 @@ public final class SimulatedNetwork {
             Line line = line(way);
             line.lastAnswerNanos =
                     Math.max(line.lastAnswerNanos, time.nanos() + latency().toNanos());
+            if (answer != null) {
+                noteInTransit(answer, line.lastAnswerNanos);
+            }
             boolean lost = isLost();
             time.after(
                     Duration.ofNanos(line.lastAnswerNanos - time.nanos()),
