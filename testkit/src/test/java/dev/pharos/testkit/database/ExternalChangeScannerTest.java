@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.Curl;
 import dev.pharos.testkit.cluster.NodeProcess;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -146,7 +147,8 @@ final class ExternalChangeScannerTest {
                 await().until(node::output, log -> log.contains("may miss changes by SQL"));
 
                 server.run("nacos", "ALTER TABLE tenant_info RENAME COLUMN other TO tenant_name");
-                await().until(node::output, log -> log.contains("external changes works again"));
+                Path file = node.folder().resolve("data/logs/nacos.log");
+                await().until(() -> Files.readString(file), log -> log.contains("works again"));
             }
         }
     }
