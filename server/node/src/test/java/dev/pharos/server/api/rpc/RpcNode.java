@@ -84,7 +84,6 @@ final class RpcNode implements AutoCloseable {
     }
 
     private String adminToken() {
-
         status("POST", "/nacos/v3/auth/user/admin?password=pw");
         return Json.parse(http("POST", "/nacos/v3/auth/user/login?username=nacos&password=pw"))
                 .text("accessToken", "");

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.server.api.grpc.RpcProbe;
 import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.bootstrap.node.InMemoryStorage;
+import dev.pharos.server.settings.SettingKeys;
+import dev.pharos.server.settings.Settings;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -114,14 +117,21 @@ final class RpcRequestLaws {
     /** Addresses stay, because health checks connect to them. */
     private static final Pattern MEMBER = Pattern.compile("'(?!ip'|address')\\w+':");
 
+    private static JsonObject ask(RpcNode node, RpcProbe client, String type, String json) {
+        return type.equals("ConfigFuzzyWatchRequest")
+                ? node.askAsAdmin(client, type, json)
+                : RpcNode.ask(client, type, json);
+    }
+
     @Test
     void failsOnNoMember() {
-        try (RpcNode node = new RpcNode()) {
+        Settings settings = Settings.standard().with(SettingKeys.FIRST_ADMIN, false);
+        try (RpcNode node = new RpcNode(settings, InMemoryStorage.components())) {
             RpcProbe client = node.client();
             for (String request : REQUESTS) {
                 String type = request.substring(0, request.indexOf(' '));
                 String json = "{" + request.substring(type.length()) + "}";
-                JsonObject valid = RpcNode.ask(client, type, json);
+                JsonObject valid = ask(node, client, type, json);
                 assertThat(valid.flag("success", false))
                         .as("%s: %s", request, valid.json())
                         .isTrue();
@@ -132,7 +142,7 @@ final class RpcRequestLaws {
                                         + odd
                                         + ",'was':"
                                         + json.substring(member.end());
-                        assertThat(RpcNode.ask(client, type, changed).text("message", ""))
+                        assertThat(ask(node, client, type, changed).text("message", ""))
                                 .as("%s %s", type, changed)
                                 .doesNotContain("its log says why");
                     }
