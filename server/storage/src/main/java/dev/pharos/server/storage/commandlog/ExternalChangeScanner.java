@@ -132,16 +132,16 @@ final class ExternalChangeScanner implements AutoCloseable {
         try {
             if (lead()) {
                 scan(session.orElseThrow());
+                if (isFailing) {
+                    LOG.info("the scan for external changes works again");
+                }
+                isFailing = false;
             }
-            if (isFailing) {
-                LOG.info("the scan for external changes works again");
-            }
-            isFailing = false;
         } catch (SQLException | CompletionException | FaultException e) {
             if (!isFailing && !closed) {
                 LOG.warn(
                         "the scan for external changes has failed, so this node may miss changes"
-                                + " by SQL until it works again: {}",
+                                + " by SQL: {}",
                         e.toString());
             }
             isFailing = true;
