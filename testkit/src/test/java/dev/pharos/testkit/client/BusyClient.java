@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -26,6 +27,9 @@ final class BusyClient implements AutoCloseable {
     /** Clients refuse more than five equal calls in a second themselves. */
     private static final long PAUSE_MILLIS = 250;
 
+    /** The Java client repeats all its listen requests after this time. */
+    private static final Duration FULL_SYNC = Duration.ofMinutes(3);
+
     private final ClientProcess client;
     private final String name;
     private final String ip;
@@ -35,11 +39,13 @@ final class BusyClient implements AutoCloseable {
     private final AtomicInteger rounds = new AtomicInteger();
     private Set<String> all = Set.of();
     private int logBefore;
+    private Duration notifiesWithin;
 
     /** Starts the client, and registers its instance at this address. */
     BusyClient(ClientRelease release, String server, Path folder, String ip) {
         this.name = release + "-" + ip;
         this.ip = ip;
+        this.notifiesWithin = release.notifiesWithin();
         this.log = folder.resolve(name).resolve("client.log");
         this.client = ClientProcess.start(release, ClientWorkspace.at(server, folder, name));
     }
@@ -108,6 +114,11 @@ final class BusyClient implements AutoCloseable {
         await().until(() -> rounds.get(), observed -> observed >= wanted);
     }
 
+    /** Allows the listener to be out of date until the client's next full sync. */
+    void allowFullSync() {
+        notifiesWithin = notifiesWithin.plus(FULL_SYNC);
+    }
+
     /** Ends the calls, and checks that none has failed and that the listener is up to date. */
     void verify() throws IOException {
         thread.close();
@@ -115,7 +126,7 @@ final class BusyClient implements AutoCloseable {
         // A read that fails returns the client's own copy, and says so only in the log.
         assertThat(Files.readString(log).substring(logBefore).lines())
                 .noneMatch(line -> line.contains("get from server error"));
-        client.expectContent(name, "" + rounds.get());
+        client.expectContent(name, "" + rounds.get(), notifiesWithin);
     }
 
     @Override

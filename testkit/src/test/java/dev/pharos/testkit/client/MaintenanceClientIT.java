@@ -124,6 +124,9 @@ final class MaintenanceClientIT {
                     folder,
                     2,
                     clients -> {
+                        // Release 0.7.0 answers listen requests during a redirect, so a Java
+                        // client that leaves such a node can lose its listener.
+                        clients.forEach(BusyClient::allowFullSync);
                         cluster.nodes().forEach(node -> restart(node, clients));
                         clients.getFirst().awaitRounds(ROUNDS_AFTER_A_MOVE);
                     });

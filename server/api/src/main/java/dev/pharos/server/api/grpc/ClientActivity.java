@@ -8,8 +8,8 @@ import java.util.OptionalLong;
  * Follows the messages of one client, to tell when the client is unusually silent, and why it has
  * closed its connection.
  *
- * <p>Times are in nanoseconds on the monotonic clock. Any thread may ask about silence, or record a
- * redirect. Only the event loop of the connection may call the other methods.
+ * <p>Times are in nanoseconds on the monotonic clock. Any thread may call the methods about silence
+ * and redirects. Only the event loop of the connection may call the other methods.
  */
 final class ClientActivity {
     /**
@@ -133,9 +133,17 @@ final class ClientActivity {
         goodbyeNanos = nowNanos;
     }
 
+    boolean hasSaidGoodbye(long nowNanos) {
+        return nowNanos - goodbyeNanos < CONSEQUENCE;
+    }
+
     /** Records that this node has asked the client to reconnect. */
     void recordRedirect(long nowNanos) {
         redirectedNanos = nowNanos;
+    }
+
+    Duration sinceRedirect(long nowNanos) {
+        return Duration.ofNanos(nowNanos - redirectedNanos);
     }
 
     /**
@@ -173,7 +181,7 @@ final class ClientActivity {
 
     /** Classifies a close that the client or a proxy has made. */
     ConnectionEnd classifyClose(long nowNanos) {
-        boolean isOrderly = nowNanos - goodbyeNanos < CONSEQUENCE;
+        boolean isOrderly = hasSaidGoodbye(nowNanos);
         if (nowNanos - interruptedNanos < CONSEQUENCE
                 || (isOrderly && mayBeReconnecting(nowNanos))) {
             return ConnectionEnd.REPLACED;

@@ -171,6 +171,11 @@ public final class GrpcConnection implements ClientConnection {
         offer(new Notice(ConnectionMessages.reset(target)));
     }
 
+    /** Returns the time since the last {@link #reset}, or at least a minute if there was none. */
+    public Duration sinceRedirect() {
+        return activity.sinceRedirect(nanoTime());
+    }
+
     /** Returns how the connection has ended. Call this from {@link PayloadHandler#disconnected}. */
     public ConnectionEnd end() {
         long now = nanoTime();
@@ -181,10 +186,11 @@ public final class GrpcConnection implements ClientConnection {
     }
 
     /**
-     * Returns whether the other end has closed the connection, without a reset. See {@link #end}.
+     * Returns whether the other end has closed the connection. A reset counts only after a goodbye,
+     * because a load balancer can send a reset in the client's name. See {@link #end}.
      */
     public boolean isClosedByPeer() {
-        return closedAs == null && !hasFailed;
+        return closedAs == null && (!hasFailed || activity.hasSaidGoodbye(nanoTime()));
     }
 
     /**

@@ -40,7 +40,7 @@ final class ConfigListening {
     private final ListenSession session;
     private final ClientCache cache;
     private final boolean listensLate;
-    private final RelistenDelay relisten = new RelistenDelay();
+    private final RelistenDelay relisten;
 
     /** Whether the client has neither read nor listened on this connection. */
     private volatile boolean isNew = true;
@@ -54,6 +54,7 @@ final class ConfigListening {
         this.services = services;
         this.session = services.configs().periods().open(client, socketIp);
         this.cache = new JavaClientCache(connection, services.runtime(), listenedConfigs);
+        this.relisten = new RelistenDelay(services.runtime(), connection::sinceRedirect);
         Optional<Duration> delay = connection.setup().listenDelay();
         this.listensLate = delay.isPresent();
         delay.ifPresent(
@@ -80,9 +81,12 @@ final class ConfigListening {
             List<ListenedConfig> named, List<ListenedConfig> changed) {
         boolean hasReconnected = isNew && named.stream().anyMatch(one -> !one.md5().isEmpty());
         isNew = false;
-        return hasReconnected && changed.isEmpty() && connection.setup().isJavaSdk()
-                ? relisten.begin(services.runtime())
-                : CompletableFuture.completedStage(null);
+        if (!connection.setup().isJavaSdk()) {
+            return CompletableFuture.completedStage(null);
+        }
+        return hasReconnected && changed.isEmpty()
+                ? relisten.awaitAfterReconnect()
+                : relisten.await();
     }
 
     void hasListened() {
@@ -167,7 +171,7 @@ final class ConfigListening {
         }
         announced.add(changed.key());
         session.notified();
-        relisten.end();
+        relisten.configChanged();
         return connection.offer(new ConfigPush(changed, listening));
     }
 

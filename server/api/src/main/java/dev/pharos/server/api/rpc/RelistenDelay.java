@@ -4,29 +4,52 @@ import dev.pharos.server.spi.NodeRuntime;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /**
- * Delays the answer "nothing has changed" to a Java client that has just reconnected. Thread-safe.
+ * Delays the listen responses to a Java client that may be about to reconnect. Thread-safe.
  *
- * <p>If a node stops during the client's health check, the client reconnects twice in a row. If the
- * first connection answers the listen request just before the client abandons it, the client does
- * not listen on the second connection for three minutes. If the request is still unanswered, the
- * client repeats it there at once.
+ * <p>If the client gets a listen response just before it abandons the connection, it does not
+ * listen on its next connection for three minutes. If the request is still unanswered, the client
+ * repeats it there at once.
+ *
+ * <p>Both delays together are shorter than the client's request timeout of three seconds.
  */
 final class RelistenDelay {
-    /** Much longer than a reconnect takes, and much shorter than the client's request timeout. */
-    static final Duration TIME = Duration.ofMillis(500);
+    /** If a node stops during the client's health check, the client reconnects twice in a row. */
+    static final Duration AFTER_RECONNECT = Duration.ofMillis(500);
 
-    private final CompletableFuture<Void> end = new CompletableFuture<>();
+    /** A redirected client keeps using its old connection until the new connection is ready. */
+    static final Duration AFTER_REDIRECT = Duration.ofSeconds(2);
 
-    /** Returns a stage that completes after {@link #TIME}, or when a configuration changes. */
-    CompletionStage<Void> begin(NodeRuntime runtime) {
-        runtime.after(TIME, runtime.tasks(), this::end);
-        return end;
+    private final NodeRuntime runtime;
+    private final CompletableFuture<Void> reconnectDelay = new CompletableFuture<>();
+    private final Supplier<Duration> sinceRedirect;
+
+    RelistenDelay(NodeRuntime runtime, Supplier<Duration> sinceRedirect) {
+        this.runtime = runtime;
+        this.sinceRedirect = sinceRedirect;
     }
 
-    /** Ends the delay, because the client fetches no change while it waits for the answer. */
-    void end() {
-        end.complete(null);
+    /** Returns a stage that completes {@link #AFTER_REDIRECT} after the last redirect. */
+    CompletionStage<Void> await() {
+        Duration left = AFTER_REDIRECT.minus(sinceRedirect.get());
+        if (!left.isPositive()) {
+            return CompletableFuture.completedStage(null);
+        }
+        CompletableFuture<Void> delay = new CompletableFuture<>();
+        runtime.after(left, runtime.tasks(), () -> delay.complete(null));
+        return delay;
+    }
+
+    /** Like {@link #await}, but first waits for {@link #AFTER_RECONNECT} or for a change. */
+    CompletionStage<Void> awaitAfterReconnect() {
+        runtime.after(AFTER_RECONNECT, runtime.tasks(), () -> reconnectDelay.complete(null));
+        return reconnectDelay.thenCompose(_ -> await());
+    }
+
+    /** Ends the delay after a reconnect, because the client fetches no change while it waits. */
+    void configChanged() {
+        reconnectDelay.complete(null);
     }
 }

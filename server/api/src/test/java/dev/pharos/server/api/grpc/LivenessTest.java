@@ -66,6 +66,21 @@ final class LivenessTest {
         }
     }
 
+    /** The Java client closes its socket with unread data, so its kernel sends a reset. */
+    @Test
+    void takesAResetAfterAGoodbyeForACloseByThePeer() throws IOException {
+        try (TcpRelay relay = new TcpRelay(engine.server.port());
+                RpcProbe probe = RpcProbe.to(relay.port())) {
+            probe.setUp(SETUP).halfClose();
+            assertThat(RpcProbe.await(probe.streamEnd()).isOk()).isTrue();
+
+            relay.reset();
+
+            await().until(() -> handler.disconnected.size(), seen -> seen == 1);
+            assertThat(handler.only().isClosedByPeer()).isTrue();
+        }
+    }
+
     @Test
     void closesASilentClientAfterADetectionRequest() {
         with(RunningEngine.limits(TIMEOUT, NEVER));
@@ -117,9 +132,9 @@ final class LivenessTest {
             assertThat(engine.server.connections()).isOne();
 
             engine.clock.pass(Duration.ofSeconds(29));
-            // The server forgets a closed socket in a later task, which this call runs.
-            engine.clock.pass(Duration.ZERO);
-            assertThat(engine.server.connections()).isZero();
+            // The server forgets a closed socket only in a later task of its event loop.
+            await().atMost(Duration.ofSeconds(15))
+                    .until(engine.server::connections, sockets -> sockets == 0);
         }
     }
 

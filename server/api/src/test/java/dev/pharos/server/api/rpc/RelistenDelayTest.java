@@ -9,21 +9,44 @@ import org.junit.jupiter.api.Test;
 
 final class RelistenDelayTest {
     private final ManualRuntime runtime = new ManualRuntime();
-    private final RelistenDelay delay = new RelistenDelay();
+    private Duration sinceRedirect = Duration.ofMinutes(1);
+    private final RelistenDelay delay = new RelistenDelay(runtime, () -> sinceRedirect);
 
     @Test
-    void lastsHalfASecond() {
-        CompletionStage<Void> end = delay.begin(runtime);
-        runtime.pass(Duration.ofMillis(499));
-        assertThat(end).isNotDone();
-        runtime.pass(Duration.ofMillis(1));
+    void doesNotDelayAnOrdinaryResponse() {
+        assertThat(delay.await()).isCompleted();
+    }
+
+    @Test
+    void lastsHalfASecondAfterAReconnect() {
+        assertEndsAfter(Duration.ofMillis(500), delay.awaitAfterReconnect());
+    }
+
+    @Test
+    void endsWithAChangeAfterAReconnect() {
+        CompletionStage<Void> end = delay.awaitAfterReconnect();
+        delay.configChanged();
         assertThat(end).isCompleted();
     }
 
     @Test
-    void endsWithAChange() {
-        CompletionStage<Void> end = delay.begin(runtime);
-        delay.end();
+    void lastsUntilTwoSecondsAfterARedirect() {
+        sinceRedirect = Duration.ofMillis(300);
+        assertEndsAfter(Duration.ofMillis(1700), delay.await());
+    }
+
+    @Test
+    void outlastsAChangeIfTheWaitingClientIsRedirected() {
+        CompletionStage<Void> end = delay.awaitAfterReconnect();
+        sinceRedirect = Duration.ZERO;
+        delay.configChanged();
+        assertEndsAfter(Duration.ofSeconds(2), end);
+    }
+
+    private void assertEndsAfter(Duration time, CompletionStage<Void> end) {
+        runtime.pass(time.minusMillis(1));
+        assertThat(end).isNotDone();
+        runtime.pass(Duration.ofMillis(1));
         assertThat(end).isCompleted();
     }
 }

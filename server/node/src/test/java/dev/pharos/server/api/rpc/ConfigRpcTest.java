@@ -191,7 +191,19 @@ final class ConfigRpcTest {
         long startNanos = System.nanoTime();
         assertThat(listen(java, "'md5':'" + MD5_OF_A + "'")).isEmpty();
         assertThat(Duration.ofNanos(System.nanoTime() - startNanos))
-                .isGreaterThanOrEqualTo(RelistenDelay.TIME);
+                .isGreaterThanOrEqualTo(RelistenDelay.AFTER_RECONNECT);
+    }
+
+    @Test
+    void letsARedirectedJavaClientWaitEvenForAChange() {
+        publish("'content':'a'");
+        RpcProbe java = node.client("{\"clientVersion\":\"Nacos-Java-Client:v3.1.1\"}");
+        long startNanos = System.nanoTime();
+        node.http("GET", "/nacos/v2/core/loader/reloadCurrent?count=0");
+        assertThat(java.next().type()).isEqualTo("ConnectResetRequest");
+        assertThat(listen(java, "'md5':'" + MD5_OF_B + "'")).hasSize(1);
+        assertThat(Duration.ofNanos(System.nanoTime() - startNanos))
+                .isGreaterThanOrEqualTo(RelistenDelay.AFTER_REDIRECT);
     }
 
     @Test
