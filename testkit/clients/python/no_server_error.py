@@ -49,11 +49,16 @@ def call(method, path, headers=None, **query):
     return session.request(method, url, params=query, headers=headers, timeout=ANSWER_SECONDS)
 
 
-def load():
-    call("POST", "/v1/auth/users/admin", **ADMIN)
+def log_in():
+    session.headers.pop("Authorization", None)
     login = call("POST", "/v1/auth/login", **ADMIN)
     login.raise_for_status()
     session.headers["Authorization"] = "Bearer " + login.json()["accessToken"]
+
+
+def load():
+    call("POST", "/v1/auth/users/admin", **ADMIN)
+    log_in()
     for response in realistic.create_state(call):
         response.raise_for_status()
     document = call("GET", "/openapi.json")
@@ -153,6 +158,8 @@ def send(case):
             return
         raise
     statuses[response.status_code] += 1
+    if case.path.endswith("/logout"):
+        log_in()  # a logout ends the token
     if response.status_code == 500:
         request = response.request
         raise AssertionError(f"{request.method} {request.url} {request.body!r}: {response.text}")
