@@ -93,13 +93,15 @@ test('changes and trends leave out what the user may not read', async () => {
   expect(JSON.stringify(trends)).not.toMatch(/instances|"publications":[1-9]/);
 });
 
+const texts = (place: string, summary: string, action: string) => ({ place, summary, action, details: [] });
+
 test('an outage comes first among the findings, and commands appear as code', async () => {
   const page = await open('configs');
   await page.route('**/ops/cluster*', async (route) => {
     const json = (await (await route.fetch()).json()) as { data: { findings: object[] } };
     json.data.findings = [
-      { name: 'clock-off', place: 'a', cause: 'minor', remedy: 'wait', zh: { cause: '轻微' } },
-      { name: 'entry-refused', place: 'b', cause: 'dead', remedy: 'run `doctor`', outage: true },
+      { name: 'clock-off', ...texts('a', 'minor', 'wait'), zh: texts('a', '轻微', '等待') },
+      { name: 'entry-refused', ...texts('b', 'dead', 'run `doctor`'), outage: true },
     ];
     await route.fulfill({ json });
   });
@@ -107,7 +109,6 @@ test('an outage comes first among the findings, and commands appear as code', as
   await page.reload();
   await page.locator('.findings > :first-child code', { hasText: /^doctor$/ }).waitFor();
 
-  // An older node may omit some of the Chinese texts.
   await button(page, '中文').click();
   await page.locator('.ant-alert', { hasText: '轻微' }).getByText('clock-off · a').waitFor();
   await page.unrouteAll({ behavior: 'wait' });
@@ -119,7 +120,7 @@ test('a finding of three nodes is one box, and advice leaves the numbers on a sm
   await page.route('**/ops/cluster*', async (route) => {
     const json = (await (await route.fetch()).json()) as { data: { findings: object[] } };
     json.data.findings = ['peer-port-open', 'disk-nearly-full', 'plain-text-accepted'].flatMap((name) =>
-      ['a', 'b', 'c'].map((place) => ({ name, place, nodes: [place], cause: name, remedy: 'fix', advice: true })),
+      ['a', 'b', 'c'].map((place) => ({ name, ...texts(place, name, 'fix'), nodes: [place], advice: true })),
     );
     await route.fulfill({ json });
   });
