@@ -10,6 +10,7 @@ import dev.pharos.server.spi.store.ConfigReplica;
 import dev.pharos.server.storage.DatabaseStore;
 import dev.pharos.server.storage.changelog.ChangeLog;
 import dev.pharos.server.storage.connection.NamedLock;
+import dev.pharos.server.storage.connection.ReloadRefusedException;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
 import dev.pharos.server.storage.dialect.SessionOption;
@@ -137,6 +138,9 @@ final class ExternalChangeScanner implements AutoCloseable {
                 }
                 isFailing = false;
             }
+        } catch (ReloadRefusedException _) {
+            // The node does not use this database yet. DatabaseWorker reports the reason.
+            giveUp();
         } catch (SQLException | CompletionException | FaultException e) {
             if (!isFailing && !closed) {
                 LOG.warn(
