@@ -8,8 +8,9 @@ import java.util.OptionalLong;
  * Follows the messages of one client, to tell when the client is unusually silent, and why it has
  * closed its connection.
  *
- * <p>Times are in nanoseconds on the monotonic clock. Any thread may call the methods about silence
- * and redirects. Only the event loop of the connection may call the other methods.
+ * <p>Times are in nanoseconds on the monotonic clock. Any thread may ask about silence, and may
+ * call {@link #recordRedirect} and {@link #sinceRedirect}. Only the event loop of the connection
+ * may call the other methods.
  */
 final class ClientActivity {
     /**

@@ -186,8 +186,8 @@ public final class GrpcConnection implements ClientConnection {
     }
 
     /**
-     * Returns whether the other end has closed the connection. A reset counts only after a goodbye,
-     * because a load balancer can send a reset in the client's name. See {@link #end}.
+     * Returns whether the other end has closed the connection. A TCP reset counts only if the
+     * client has said goodbye. Without a goodbye, a load balancer may have sent the reset.
      */
     public boolean isClosedByPeer() {
         return closedAs == null && (!hasFailed || activity.hasSaidGoodbye(nanoTime()));

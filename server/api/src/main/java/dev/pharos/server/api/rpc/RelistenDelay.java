@@ -13,13 +13,20 @@ import java.util.function.Supplier;
  * listen on its next connection for three minutes. If the request is still unanswered, the client
  * repeats it there at once.
  *
- * <p>Both delays together are shorter than the client's request timeout of three seconds.
+ * <p>The delays are limited, because the client's requests time out after three seconds. So they do
+ * not protect a client that needs longer to find another node.
  */
 final class RelistenDelay {
-    /** If a node stops during the client's health check, the client reconnects twice in a row. */
+    /**
+     * The delay on a new connection. If a node stops during the client's health check, the client
+     * reconnects twice in a row.
+     */
     static final Duration AFTER_RECONNECT = Duration.ofMillis(500);
 
-    /** A redirected client keeps using its old connection until the new connection is ready. */
+    /**
+     * The delay after a redirect. The client keeps using its old connection until the new
+     * connection is ready.
+     */
     static final Duration AFTER_REDIRECT = Duration.ofSeconds(2);
 
     private final NodeRuntime runtime;
@@ -31,7 +38,7 @@ final class RelistenDelay {
         this.sinceRedirect = sinceRedirect;
     }
 
-    /** Returns a stage that completes {@link #AFTER_REDIRECT} after the last redirect. */
+    /** Returns a stage that completes when the most recent redirect is old enough. */
     CompletionStage<Void> await() {
         Duration left = AFTER_REDIRECT.minus(sinceRedirect.get());
         if (!left.isPositive()) {

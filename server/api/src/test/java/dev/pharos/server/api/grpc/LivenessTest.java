@@ -133,7 +133,7 @@ final class LivenessTest {
 
             engine.clock.pass(Duration.ofSeconds(29));
             // The server forgets a closed socket only in a later task of its event loop.
-            await().atMost(Duration.ofSeconds(15))
+            await().atMost(Duration.ofSeconds(5))
                     .until(engine.server::connections, sockets -> sockets == 0);
         }
     }

@@ -139,7 +139,7 @@ final class ExternalChangeScanner implements AutoCloseable {
                 isFailing = false;
             }
         } catch (ReloadRefusedException _) {
-            // The node does not use this database yet. DatabaseWorker reports the reason.
+            // This node waits for its members, or they use another store. DatabaseWorker logs that.
             giveUp();
         } catch (SQLException | CompletionException | FaultException e) {
             if (!isFailing && !closed) {
