@@ -85,6 +85,10 @@ final class HoldClientIT {
                             ClientRelease.PYTHON_2_0,
                             ClientRelease.PYTHON_3_2,
                             ClientRelease.NPM));
+            // A reconnect during a listen request would end the listeners of this client.
+            assertThat(cluster.nodes().getFirst().folder().resolve("PYTHON_3_2/client.log"))
+                    .content()
+                    .doesNotContainPattern("unregistered.*ConfigBatchListenRequest");
         }
     }
 

@@ -62,7 +62,18 @@ record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
                 "ConfigRemoveRequest",
                 this::remove,
                 "ConfigBatchListenRequest",
-                redirects.over(this::listen));
+                this::listenOrRedirect);
+    }
+
+    /**
+     * Does not redirect a Python client because of a refused listen request. If that client
+     * replaces its connection during a listen request, it never listens again. It repeats a refused
+     * request within five seconds.
+     */
+    private CompletionStage<Payload> listenOrRedirect(RpcCall call) {
+        return call.client().isPythonSdk()
+                ? listen(call)
+                : redirects.over(this::listen).answer(call);
     }
 
     private CompletionStage<Payload> query(RpcCall call) {

@@ -134,6 +134,10 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
         hasInstances = true;
     }
 
+    boolean isPythonSdk() {
+        return connection.setup().isPythonSdk();
+    }
+
     CloseDetails closeDetails() {
         return new CloseDetails(connection.isClosedByPeer(), connection.setup().clientIp());
     }
