@@ -72,7 +72,7 @@ record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
      */
     private CompletionStage<Payload> listenOrRedirect(RpcCall call) {
         return call.client().isPythonSdk()
-                ? listen(call)
+                ? listen(call).exceptionally(failure -> RpcResponses.failed(call, failure))
                 : redirects.over(this::listen).answer(call);
     }
 

@@ -133,6 +133,14 @@ final class CatchingUpNodeTest {
         assertThat(node.status("POST", poll)).isEqualTo("503 " + CAUSE);
     }
 
+    @Test
+    void refusesAPythonListenerWithAnOrdinaryResponse() {
+        RpcProbe python = node.client("{\"clientVersion\":\"Nacos-Python-Client:v3.2.0\"}");
+        Payload refusal = python.ask("ConfigBatchListenRequest", LISTEN);
+        assertThat(refusal.type()).isEqualTo("ConfigChangeBatchListenResponse");
+        assertThat(RpcNode.body(refusal).text("message").orElseThrow()).contains("no leader");
+    }
+
     /** The services of these features do not check whether the node is current. */
     @Test
     void refusesEveryNotFoundWhileItIsNotCurrent() {
