@@ -51,6 +51,12 @@ final class LinkMoveClientIT {
     private static final String NOBODY_KNOWN =
             "0 services still have .* at least 0 clients .*\\R.*: r-nacos does not show";
 
+    /**
+     * Dubbo fails a call if one thread applies a correct new list just after another thread has
+     * chosen the provider that leaves. No registry can prevent that.
+     */
+    private static final String DUBBO_RACE = "Last error is: This invoker has been destroyed!";
+
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     /** The number of calls that end each step. They take longer than any cache of a consumer. */
@@ -245,7 +251,10 @@ final class LinkMoveClientIT {
         consumers.getFirst().awaitCalls(CALLS);
         calls.addAll(consumers.getFirst().takeCalls());
         List<String> failed =
-                calls.stream().filter(call -> call.contains(ExampleProcess.FAILURE)).toList();
+                calls.stream()
+                        .filter(call -> call.contains(ExampleProcess.FAILURE))
+                        .filter(call -> !call.contains(DUBBO_RACE))
+                        .toList();
         String result =
                 "%-13s %-54s %5d calls, %4d failed"
                         .formatted(framework, step, calls.size(), failed.size());
