@@ -52,7 +52,7 @@ final class PlantedBugFaultIT {
                     new Bug("core.config.ConfigCommand$Expected.acceptsMd5", FaultKind.KILL_LEADER);
             case LISTENERS_FOLLOW ->
                     new Bug(
-                            "server.service.config.ConfigListenService.differs",
+                            "server.service.config.ConfigListenService.readable",
                             FaultKind.KILL_LEADER);
             case DEAD_INSTANCES_GO ->
                     new Bug("pharos.grpc.idle-check-after=1h", FaultKind.PROVIDERS_DIE);
