@@ -35,7 +35,7 @@ public final class NodeNetwork implements AutoCloseable {
     }
 
     /** Returns whether this process can create such a network. */
-    public static boolean possible() {
+    public static synchronized boolean possible() {
         String probe = "pharos-probe-" + ProcessHandle.current().pid();
         try {
             return execute("ip", "netns", "add", probe).status == 0
